@@ -14,7 +14,7 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
-  version: "0.8.0-dev"
+  version: 0.8.0-dev
   x-tutorial:
   - operations:
     - communities_list
@@ -141,8 +141,7 @@ paths:
                         address:
                           type: string
                         created_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         group_formed_on:
                           type: string
                           format: date
@@ -164,18 +163,10 @@ paths:
                           type: string
                           description: IANA name of the time zone.
                         unsupported_place:
-                          type: string
+                          $ref: "#/components/schemas/UnsupportedPlace"
                           description: The community's place, if Yepiao has no rule set for it.
-                          enum:
-                          - guangzhou
-                          - hangzhou
-                          - nanjing
-                          - shenzhen
-                          - sichuan
-                          - wuhan
                         wipe_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: When the rehearsal will be deleted.
                     description: The items, in a fixed order.
                   next:
@@ -412,10 +403,10 @@ paths:
       - polls
       summary: Upload an attachment.
       description: |-
-        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs are stored unchanged, and images are
-        converted to JPEG without metadata. Any poll, consultation or notice board entry in the
-        community can then refer to the file by `sha256` and `bytes`. Unreferenced files are deleted
-        after 7 days.
+        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs lose their document properties and the
+        names of their authors, unless they are digitally signed. Images are converted to JPEG without
+        metadata. Any poll, consultation or notice board entry in the community can then refer to the
+        stored file by the returned `sha256` and `bytes`. Unreferenced files are deleted after 7 days.
 
         **Roles:** `chair`, `member`.
 
@@ -629,8 +620,7 @@ paths:
                           $ref: "#/components/schemas/Address"
                           description: The parts of `room`.
                         at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         details:
                           type: object
                           description: Details without personal data.
@@ -768,26 +758,10 @@ paths:
                           type: string
                           description: The entry's id. Missing for a poll's notice.
                         kind:
-                          type: string
-                          enum:
-                          - notice
-                          - rules
-                          - decision
-                          - service_contract
-                          - contract
-                          - fund
-                          - committee
-                          - expenses
-                          - accounts
+                          $ref: "#/components/schemas/BoardEntryKind"
                         origin:
-                          type: string
+                          $ref: "#/components/schemas/BoardOrigin"
                           description: Who wrote the entry. Missing for a poll's notice.
-                          enum:
-                          - typed
-                          - meeting
-                          - term
-                          - result
-                          - setting
                         poll:
                           type: string
                           description: For a poll's notice, the poll's id. Missing until the poll has a public page.
@@ -798,28 +772,15 @@ paths:
                           type: string
                           description: For a poll's notice, the poll's title. Present with `poll`.
                         posted_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         relayed_by:
-                          type: string
+                          $ref: "#/components/schemas/Enterer"
                           description: The role of the person who entered the item on behalf of another body (代录).
-                          enum:
-                          - chair
-                          - member
-                          - supervisor
-                          - operator
-                          - staff
-                          - director
-                          - committee_member
                         signer:
                           type: string
                           description: The signing body. Present only for a manually written entry that has `relayed_by`.
                         state:
-                          type: string
-                          enum:
-                          - posted
-                          - files_taken_down
-                          - taken_down
+                          $ref: "#/components/schemas/BoardEntryState"
                         title:
                           type: string
                           description: The title. Empty if the entry was taken down, unless the service generated it.
@@ -981,8 +942,8 @@ paths:
       - notices
       summary: Find the phone, ID and bank card numbers in a text before it is posted.
       description: |-
-        Nothing is stored. These numbers never prevent posting, because a notice may legitimately
-        include an office's phone number.
+        Nothing is stored. Only an ID card number prevents posting, because a notice may legitimately
+        include an office's phone number or bank account.
 
         **Roles:** `chair`, `member`.
 
@@ -1106,79 +1067,15 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/board/{entry}/take-down":
-    post:
-      tags:
-      - notices
-      summary: Take down an entry or its files.
-      description: |-
-        This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
-        number, kind, date and figures, and says that it was taken down. Supervisors can read it for
-        three years. The result of a consultation cannot be taken down.
-
-        **Roles:** `chair`, `member`.
-
-        **Read-only tokens:** not accepted.
-      operationId: notices_take_entry_down
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: entry
-        in: path
-        description: The entry's id.
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/BoardTakeDown"
-        required: true
-      responses:
-        "200":
-          description: The entry after the take-down
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/BoardEntry"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/check-requests/confirm":
     post:
       tags:
       - voting
-      summary: Confirm an owner's identity, without naming a poll.
+      summary: Confirm an owner's identity in advance.
       description: |-
+        Compare the owner's identity document with the roll first. For the next 180 days, the owner can
+        use the same browser to sign in and to vote with their slip. This replaces their previous check.
+
         **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
 
         **Read-only tokens:** not accepted.
@@ -1234,7 +1131,7 @@ paths:
     post:
       tags:
       - voting
-      summary: Decline a request to be checked, without naming a poll.
+      summary: Decline a request because the person is not the owner.
       description: |-
         **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
 
@@ -1291,10 +1188,10 @@ paths:
     post:
       tags:
       - voting
-      summary: See which owner is asking to be checked, without naming a poll.
+      summary: See which owner is asking to be checked.
       description: |-
         Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
-        this route applies that poll's rules.
+        only that poll's tellers and canvassers may. The access is recorded in the audit log.
 
         **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
 
@@ -1438,20 +1335,11 @@ paths:
                       - version
                       properties:
                         basis:
-                          type: string
-                          enum:
-                          - certificate
-                          - contract
-                          - judgment
-                          - inheritance
-                          - construction
-                          - handover
+                          $ref: "#/components/schemas/ClaimBasis"
                         created_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         decided_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         due_on:
                           type: string
                           format: date
@@ -1465,25 +1353,13 @@ paths:
                           type: string
                           description: The reference number that was given to the claimant.
                         reason:
-                          type: string
+                          $ref: "#/components/schemas/ClaimRejectionReason"
                           description: The reason for a rejection.
-                          enum:
-                          - not_proven
-                          - unreadable
-                          - other_holder
-                          - unit_unknown
-                          - repeated
-                          - nothing_to_change
                         roll:
                           type: string
                           description: The version of the roll that contains the confirmed claim.
                         state:
-                          type: string
-                          enum:
-                          - open
-                          - confirmed
-                          - rejected
-                          - withdrawn
+                          $ref: "#/components/schemas/ClaimStatus"
                         unit:
                           $ref: "#/components/schemas/Unit"
                         version:
@@ -2426,8 +2302,7 @@ paths:
                           items:
                             type: string
                         expires_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         id:
                           type: string
                         invited_by:
@@ -2439,23 +2314,9 @@ paths:
                           type: string
                           description: The name of the invited person, if given.
                         role:
-                          type: string
-                          enum:
-                          - chair
-                          - member
-                          - supervisor
-                          - teller
-                          - canvasser
-                          - auditor
-                          - property_company
-                          - operator
+                          $ref: "#/components/schemas/InvitedRole"
                         state:
-                          type: string
-                          enum:
-                          - open
-                          - used
-                          - withdrawn
-                          - expired
+                          $ref: "#/components/schemas/InvitationState"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -2628,7 +2489,9 @@ paths:
           type: string
       - name: closed
         in: query
-        description: "`true` lists only closed issues, `false` only the others."
+        description: |-
+          `true` lists only closed issues. `false` lists the others, and for staff also those with a
+          reply that awaits approval.
         required: false
         schema:
           type: boolean
@@ -2711,6 +2574,70 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/issues/{issue}/approvals":
+    post:
+      tags:
+      - issues
+      summary: Publish a reply that awaits approval.
+      description: |-
+        Read it first with `POST …/look`. To reject it, take it down. Nothing changes if the reply is
+        already public or was taken down. Only the chair, members and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
+      operationId: issues_approve_issue_reply
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReplyApproval"
+        required: true
+      responses:
+        "204":
+          description: The reply no longer awaits approval
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -2977,6 +2904,9 @@ paths:
       - issues
       summary: Publish a progress report or the answer to an issue.
       description: |-
+        A reply from the property company awaits approval, unless the reporter shared all of `name`,
+        `room` and `contact`. The reporter can read it at once.
+
         If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
         withdrawn. The reporter is notified by SMS if a suitable template is registered.
 
@@ -3016,7 +2946,7 @@ paths:
         required: true
       responses:
         "200":
-          description: Published
+          description: Stored
           headers:
             ETag:
               schema:
@@ -3039,55 +2969,6 @@ paths:
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/issues/{issue}/replies/{reply}":
-    delete:
-      tags:
-      - issues
-      summary: Take down a reply's text.
-      description: |-
-        This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
-        public list without its text. Only the chair, members and supervisors may do this.
-
-        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
-
-        **Read-only tokens:** not accepted.
-      operationId: issues_take_down_issue_reply
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: issue
-        in: path
-        description: The issue's number.
-        required: true
-        schema:
-          type: integer
-          format: int64
-          minimum: 1
-      - name: reply
-        in: path
-        description: The reply's position among the issue's replies, from 1.
-        required: true
-        schema:
-          type: integer
-          format: int64
-          minimum: 1
-      responses:
-        "204":
-          description: Taken down
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -4418,16 +4299,10 @@ paths:
                         place:
                           type: string
                         state:
-                          type: string
+                          $ref: "#/components/schemas/MeetingState"
                           description: |-
                             `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
                             are posted.
-                          enum:
-                          - draft
-                          - called
-                          - held
-                          - posted
-                          - cancelled
                         time:
                           type: string
                           description: The start time, in the community's time zone.
@@ -5313,22 +5188,15 @@ paths:
                       - created_at
                       properties:
                         at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: |-
                             When the message reached this state. If the state is `waiting`, this is the earliest time of
                             the next attempt.
                         because:
-                          type: string
+                          $ref: "#/components/schemas/MessageFailure"
                           description: Why sending failed.
-                          enum:
-                          - refused
-                          - undeliverable
-                          - attempts
-                          - expired
                         created_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         failures:
                           type: integer
                           format: int64
@@ -5341,37 +5209,13 @@ paths:
                           type: string
                           description: The recipient's id. Missing if the message is a one-time code.
                         state:
-                          type: string
+                          $ref: "#/components/schemas/MessageStatus"
                           description: |-
                             The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
                             the carrier, `delivered` to the phone, or `failed`.
-                          enum:
-                          - waiting
-                          - sending
-                          - accepted
-                          - delivered
-                          - failed
                         template:
-                          type: string
+                          $ref: "#/components/schemas/MessageTopic"
                           description: The message's template, which shows what the message is about.
-                          enum:
-                          - code
-                          - trial
-                          - slip_sent
-                          - slip_voided
-                          - ballot_received
-                          - ballot_voided
-                          - paper_received
-                          - vote_reminder
-                          - claim_confirmed
-                          - claim_rejected
-                          - nomination_accepted
-                          - nomination_rejected
-                          - objection_answered
-                          - line_entered
-                          - issue_answered
-                          - request_answered
-                          - phone_changed
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -5783,21 +5627,8 @@ paths:
                             Whether the voting period passed without voting being opened. The state stays `announced`
                             until the poll is cancelled.
                         state:
-                          type: string
+                          $ref: "#/components/schemas/Phase"
                           description: The poll's state.
-                          enum:
-                          - draft
-                          - roll_published
-                          - nominating
-                          - candidates_published
-                          - announced
-                          - open
-                          - closed
-                          - counted
-                          - published
-                          - final
-                          - filed
-                          - cancelled
                         title:
                           type: string
                           description: The title, followed by the poll's scope if it covers only part of the community.
@@ -6299,6 +6130,7 @@ paths:
             - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+            - [`namesakes_unanswered`](/problems/namesakes_unanswered): Some owners have the same name and may be one person counted twice. Check them under Namesakes on the roll first. List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, and then use the newest version of the roll.
             - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
             - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
             - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes. Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.
@@ -6605,7 +6437,8 @@ paths:
       description: |-
         Creates a draft with the same texts, questions, rules and contact, and all nominations that were
         neither rejected nor withdrawn. The community's roll is published again, and all periods
-        restart. A re-vote starts again with all of the tied candidates. Only the chair may do this.
+        restart. If owners have already seen the title, a number is appended to it. A re-vote starts
+        again with all of the tied candidates. Only the chair may do this.
 
         If the result has been published, the draft contains only the undecided questions. It always
         gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
@@ -6628,14 +6461,6 @@ paths:
         required: true
         schema:
           type: string
-      - name: new_title
-        in: query
-        description: |-
-          Whether to append a number to the title if owners have already seen it, so that they do not
-          think the cancellation notice applies to the new poll.
-        required: false
-        schema:
-          type: boolean
       - name: Idempotency-Key
         in: header
         description: Repeating the request with the same key within a day returns the same reply and changes nothing.
@@ -6988,201 +6813,6 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Poll"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/check-requests/confirm":
-    post:
-      tags:
-      - voting
-      summary: Confirm an owner's identity in advance.
-      description: |-
-        Compare the owner's identity document with the roll first. For the next 180 days, the owner can
-        use the same browser to sign in and to vote with their slip. This replaces their previous check.
-
-        **Roles:** `teller`, `canvasser`.
-
-        **Read-only tokens:** not accepted.
-      operationId: voting_confirm_check
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/CheckSerial"
-        required: true
-      responses:
-        "200":
-          description: The owner on the roll
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OwnerToCheck"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/check-requests/decline":
-    post:
-      tags:
-      - voting
-      summary: Decline a request because the person is not the owner.
-      description: |-
-        **Roles:** `teller`, `canvasser`.
-
-        **Read-only tokens:** not accepted.
-      operationId: voting_decline_check
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/CheckSerial"
-        required: true
-      responses:
-        "200":
-          description: The owner on the roll
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OwnerToCheck"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/check-requests/look":
-    post:
-      tags:
-      - voting
-      summary: See which owner is asking to be checked.
-      description: |-
-        The caller must be a teller or canvasser who is allowed to confirm this owner's identity. The
-        access is recorded in the audit log.
-
-        **Roles:** `teller`, `canvasser`.
-
-        **Read-only tokens:** not accepted.
-      operationId: voting_look_up_check
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/CheckSerial"
-        required: true
-      responses:
-        "200":
-          description: The owner on the roll
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OwnerToCheck"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -8150,6 +7780,12 @@ paths:
         required: true
         schema:
           type: string
+      - name: If-Match
+        in: header
+        description: The filing's `minutes_version`, in quotes
+        required: true
+        schema:
+          type: string
       requestBody:
         content:
           application/json:
@@ -8167,12 +7803,16 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
+        "428":
+          $ref: "#/components/responses/PreconditionRequired"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -8455,11 +8095,7 @@ paths:
                         id:
                           type: string
                         kind:
-                          type: string
-                          enum:
-                          - proxy
-                          - guardian
-                          - help
+                          $ref: "#/components/schemas/MandateKind"
                         names:
                           type: string
                           description: The name of the agent, or the names of the witnesses.
@@ -8470,18 +8106,11 @@ paths:
                         owner:
                           type: string
                         recorded_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         room:
                           type: string
                         state:
-                          type: string
-                          enum:
-                          - scan_missing
-                          - in_force
-                          - expired
-                          - used
-                          - withdrawn
+                          $ref: "#/components/schemas/MandateState"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -8838,8 +8467,7 @@ paths:
                       - version
                       properties:
                         created_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         id:
                           type: string
                         name:
@@ -8851,29 +8479,15 @@ paths:
                           type: string
                           description: The reference number that was given to the nominee.
                         origin:
-                          type: string
-                          enum:
-                          - self_nominated
-                          - owners
-                          - body
+                          $ref: "#/components/schemas/NominationOrigin"
                         own_review:
-                          type: string
+                          $ref: "#/components/schemas/OwnReview"
                           description: |-
                             Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
                             nominee or recommended them. Present only in the list of nominations, and only until the
                             data is erased.
-                          enum:
-                          - not_given
-                          - given
-                          - barred
                         standing:
-                          type: string
-                          enum:
-                          - awaits_consent
-                          - in_review
-                          - accepted
-                          - rejected
-                          - withdrawn
+                          $ref: "#/components/schemas/NominationStatus"
                         version:
                           type: integer
                           format: int64
@@ -9093,7 +8707,7 @@ paths:
                         nomination:
                           $ref: "#/components/schemas/Nomination"
                         state:
-                          type: string
+                          $ref: "#/components/schemas/FormState"
                           description: |-
                             The result of comparing the form with the roll.
 
@@ -9102,12 +8716,6 @@ paths:
                             - `unmatched`: they are not on the roll.
                             - `duplicate`: this owner already has a nomination.
                             - `dismissed`: a reviewer has dismissed the form.
-                          enum:
-                          - ready
-                          - bulk
-                          - unmatched
-                          - duplicate
-                          - dismissed
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -10108,29 +9716,12 @@ paths:
                           type: string
                           description: SHA-256 of the frozen notice, hexadecimal; missing for a draft.
                         frozen_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         id:
                           type: string
                         kind:
-                          type: string
+                          $ref: "#/components/schemas/NoticeKind"
                           description: The kind of notice.
-                          enum:
-                          - group_formed
-                          - roll
-                          - draft_rules
-                          - candidate_method
-                          - call_for_candidates
-                          - candidates
-                          - meeting
-                          - voting_opens
-                          - reminder
-                          - extension
-                          - counting
-                          - result
-                          - first_committee_meeting
-                          - filing
-                          - correction
                         title:
                           type: string
                     description: The items, in a fixed order.
@@ -10835,8 +10426,7 @@ paths:
                       - photo
                       properties:
                         at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         id:
                           type: string
                         photo:
@@ -10845,17 +10435,12 @@ paths:
                         place:
                           type: string
                         recorded_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         recorded_by:
                           type: string
                           description: The account that created this record.
                         seen:
-                          type: string
-                          enum:
-                          - hangs
-                          - gone
-                          - taken_down
+                          $ref: "#/components/schemas/PostingSeen"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -11405,11 +10990,8 @@ paths:
                             type: boolean
                             description: Whether the objection is unanswered and the objector has added to its text.
                           awaiting:
-                            type: string
+                            $ref: "#/components/schemas/Awaited"
                             description: What the result is now waiting for, if anything. Only the response to an answer includes this.
-                            enum:
-                            - ruling
-                            - recount
                           late:
                             type: boolean
                             description: |-
@@ -12200,7 +11782,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period. Voting can be extended only if `POST …/polls/{poll}/opening` sets an `extend_until` that the rules allow.
+            - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period. Voting can be extended only up to the `extend_until` of `POST …/polls/{poll}/opening`. Omit that field to get the latest time that the rules allow.
           headers:
             Yepiao-Request:
               schema:
@@ -12597,8 +12179,8 @@ paths:
       summary: Record the opening of ballot boxes.
       description: |-
         The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
-        envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
-        `envelopes_unsettled` while envelopes are not accounted for.
+        envelope can be recorded afterwards. It therefore fails while a box does not balance, or while
+        a correction, a scanned envelope, a reported fault or a choice between envelopes is pending.
 
         **Roles:** `chair`, `teller`.
 
@@ -12662,7 +12244,9 @@ paths:
         The poll's tellers and the chair may do this after voting ends, while the count is waiting for
         envelopes. Once two people have entered the same details, the box's envelopes can be recorded
         with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
-        correct a confirmed box, two people send the same new details with the same `reason`.
+        correct a confirmed box, two people send the same new details with the same `reason`. To
+        reject a proposed correction, or an envelope that was scanned by mistake and is `pending`, they
+        send the confirmed details again with a `reason`.
 
         If a correction admits a late box, its scanned envelopes are judged again. If it excludes a box,
         the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
@@ -13303,18 +12887,8 @@ paths:
                           $ref: "#/components/schemas/Address"
                           description: The address in `room`, split into its components.
                         because:
-                          type: string
+                          $ref: "#/components/schemas/InvalidReason"
                           description: Why the paper ballot is invalid.
-                          enum:
-                          - unsigned
-                          - not_the_voter
-                          - torn
-                          - spoiled
-                          - other
-                          - late
-                          - replaced
-                          - voted_electronically
-                          - voted_on_paper
                         number:
                           type: integer
                           format: int64
@@ -13325,14 +12899,7 @@ paths:
                           type: string
                           description: "The serial on the envelope: `ABCD-EFGH`."
                         state:
-                          type: string
-                          enum:
-                          - unused
-                          - issued
-                          - handed_over
-                          - valid
-                          - void
-                          - duplicate
+                          $ref: "#/components/schemas/PaperState"
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -13404,217 +12971,6 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/FoundEnvelope"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/papers/offline":
-    get:
-      tags:
-      - papers
-      summary: List the envelopes that still need a second teller's entry.
-      description: |-
-        Only tellers of the poll may do this.
-
-        **Roles:** `teller`.
-
-        **Read-only tokens:** not accepted.
-      operationId: papers_show_offline
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      responses:
-        "200":
-          description: The state
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OfflineState"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-    put:
-      tags:
-      - papers
-      summary: Prepare for a network outage.
-      description: |-
-        Only tellers of the poll may do this, and only before voting ends. The paper form is at
-        `…/sheets/offline_form`. After this request, envelopes can still be entered after voting ends,
-        until the boxes are opened or, in a poll without boxes, 48 hours have passed.
-        During that time the count does not start,
-        and the log shows only hashes.
-
-        **Roles:** `teller`.
-
-        **Read-only tokens:** not accepted.
-      operationId: papers_prepare_offline
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      responses:
-        "204":
-          description: Prepared
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/papers/offline/discard":
-    post:
-      tags:
-      - papers
-      summary: Discard the pending entries for an envelope.
-      description: |-
-        Only tellers of the poll may do this.
-
-        **Roles:** `teller`.
-
-        **Read-only tokens:** not accepted.
-      operationId: papers_discard_entries
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/ThePaper"
-        required: true
-      responses:
-        "204":
-          description: Discarded
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/papers/offline/entries":
-    post:
-      tags:
-      - papers
-      summary: Enter an envelope that arrived while the network was down.
-      description: |-
-        Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The
-        envelope is accepted when two tellers have entered the same data. Only tellers of the poll may
-        do this.
-
-        **Roles:** `teller`.
-
-        **Read-only tokens:** not accepted.
-      operationId: papers_enter_envelope
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewEnvelopeEntry"
-        required: true
-      responses:
-        "200":
-          description: Entered
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/EnvelopeEntered"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -14940,9 +14296,11 @@ paths:
           description: |-
             - [`rows_waiting`](/problems/rows_waiting), for example: Resolve the roll rows that still need review (3).
             - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
+            - [`place_unsupported`](/problems/place_unsupported): This community does not use its local rules, so it cannot hold an official vote. Choose its place again under “Community details”. If the place is not supported, ask the subdistrict office how to vote
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+            - [`namesakes_unanswered`](/problems/namesakes_unanswered): Some owners have the same name and may be one person counted twice. Check them under Namesakes on the roll first. List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, and then use the newest version of the roll.
             - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
             - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
             - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes. Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.
@@ -16339,7 +15697,6 @@ paths:
           enum:
           - proxy_form
           - help_form
-          - offline_form
           - boxes
           - summary
           - details
@@ -16616,16 +15973,10 @@ paths:
                         stair:
                           type: string
                         state:
-                          type: string
+                          $ref: "#/components/schemas/SlipDeliveryState"
                           description: |-
                             `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
                             or `void` (and not replaced).
-                          enum:
-                          - handed_over
-                          - sent
-                          - not_sent
-                          - waiting
-                          - void
                     description: The items, in the requested order.
                   next:
                     type: string
@@ -17004,20 +16355,12 @@ paths:
                         name:
                           type: string
                         named_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         named_by:
                           type: string
                           description: The account that made the appointment.
                         role:
-                          type: string
-                          enum:
-                          - chair
-                          - member
-                          - supervisor
-                          - teller
-                          - canvasser
-                          - auditor
+                          $ref: "#/components/schemas/Role"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -17246,134 +16589,6 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/steps":
-    get:
-      tags:
-      - polls
-      summary: List the steps that a poll has taken.
-      description: |-
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
-
-        **Read-only tokens:** accepted.
-      operationId: polls_history
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      - name: cursor
-        in: query
-        description: The `next` value from the previous page. Omit it for the first page.
-        required: false
-        schema:
-          type: string
-          maxLength: 4000
-      - name: limit
-        in: query
-        description: "Maximum number of items on the page: 1 to 200, by default 50."
-        required: false
-        schema:
-          type: integer
-          format: int64
-          maximum: 200
-          minimum: 1
-      responses:
-        "200":
-          description: A page, oldest first
-          content:
-            application/json:
-              schema:
-                type: object
-                description: A page of a list.
-                required:
-                - items
-                properties:
-                  items:
-                    type: array
-                    items:
-                      type: object
-                      description: A step that a poll has taken.
-                      required:
-                      - at
-                      - action
-                      - state
-                      - round
-                      properties:
-                        action:
-                          type: string
-                          description: What the step did.
-                          enum:
-                          - publish_roll
-                          - open_nomination
-                          - publish_candidates
-                          - announce
-                          - open
-                          - extend
-                          - close
-                          - count
-                          - publish_result
-                          - make_final
-                          - file
-                          - go_back
-                          - cancel
-                          - excuse_notice
-                        at:
-                          type: string
-                          format: date-time
-                        override_reason:
-                          type: string
-                          description: |-
-                            The reason for shortening a legal period. If several were shortened, each has its own line
-                            with the period's Chinese name.
-                        reason:
-                          type: string
-                          description: The reason for going back to an earlier state, or for cancelling.
-                        round:
-                          type: integer
-                          format: int64
-                          description: The poll's round number after the step.
-                        state:
-                          type: string
-                          description: The poll's state after the step.
-                          enum:
-                          - draft
-                          - roll_published
-                          - nominating
-                          - candidates_published
-                          - announced
-                          - open
-                          - closed
-                          - counted
-                          - published
-                          - final
-                          - filed
-                          - cancelled
-                    description: The items, in a fixed order.
-                  next:
-                    type: string
-                    description: "`cursor` for the next page; missing on the last page."
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/team":
     get:
       tags:
@@ -17423,8 +16638,8 @@ paths:
         `office` for the subdistrict office or residents' committee, or `owners`.
 
         `key_holders` selects the trustees: `team` for any two of the three, `chair` for the chair alone
-        in a paper-only poll, or `others` if you appoint them separately or will prepare the opening
-        with `service_key`. Only the chair may do this, until the opening is prepared or, if the
+        in a paper-only poll, or `others` if you appoint them separately or leave the key of a paper-only
+        poll to the service. Only the chair may do this, until the opening is prepared or, if the
         service holds the key, until voting opens.
 
         **Roles:** `chair`.
@@ -18575,8 +17790,7 @@ paths:
                         building:
                           type: string
                         due:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: The time by which the owner was promised a visit or a call.
                         id:
                           type: string
@@ -18590,8 +17804,7 @@ paths:
                         room:
                           type: string
                         since:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         stair:
                           type: string
                         wants:
@@ -18599,13 +17812,7 @@ paths:
                         ways:
                           type: array
                           items:
-                            type: string
-                            enum:
-                            - slip
-                            - paper
-                            - sms
-                            - post
-                            - proxy
+                            $ref: "#/components/schemas/RequestedMethod"
                           description: |-
                             The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
                             include a phone number.
@@ -20053,8 +19260,7 @@ paths:
                       - begun_at
                       properties:
                         begun_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         begun_by:
                           type: string
                           description: The account that started the import.
@@ -20071,11 +19277,7 @@ paths:
                           - "null"
                           description: The roll version that was created from this import.
                         state:
-                          type: string
-                          enum:
-                          - open
-                          - taken
-                          - discarded
+                          $ref: "#/components/schemas/ImportStatus"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -20116,23 +19318,6 @@ paths:
         required: true
         schema:
           type: string
-      - name: ask_doubts
-        in: query
-        description: |-
-          Whether ambiguous names and struck-out rows need a decision. By default, they are accepted
-          and reported in the preview's `notes`.
-        required: false
-        schema:
-          type: boolean
-      - name: accept_without_ids
-        in: query
-        description: |-
-          Whether a file that has no ID numbers at all is accepted as it is. By default, each row waits
-          with the code `id_missing`. Before you complete the import, check `effects.lost_id_numbers`
-          in its changes.
-        required: false
-        schema:
-          type: boolean
       - name: Idempotency-Key
         in: header
         description: Repeating the request with the same key within a day returns the same reply and changes nothing.
@@ -20818,12 +20003,6 @@ paths:
         required: false
         schema:
           type: string
-      - name: keep_corrections
-        in: query
-        description: Previews an import that is taken with `keep_corrections`.
-        required: false
-        schema:
-          type: boolean
       - name: cursor
         in: query
         description: The `next` value from the previous page. Omit it for the first page.
@@ -21175,8 +20354,7 @@ paths:
                             type: string
                             description: The account that made the decision.
                           decided_at:
-                            type: string
-                            format: date-time
+                            $ref: "#/components/schemas/DateTime"
                           id:
                             type: string
                             description: The decision's id, which is needed to undo it.
@@ -21614,9 +20792,9 @@ paths:
         the upload, unless `over` is the id of the newest version. On success, the uploaded file is
         deleted. Only the chair and members may do this.
 
-        A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
-        claim added. With `keep_corrections`, so do corrected owners. The response's `warnings` list
-        these units. Any other owner in the file applies.
+        Confirmed claims, corrections and deaths survive if the file shows a unit as it was before them.
+        The response's `warnings` list these units. Any other value in the file applies, except a phone
+        number that its owner or staff removed.
 
         If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
         with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
@@ -21809,8 +20987,8 @@ paths:
       - rolls
       summary: List owners who have the same name and may be one person.
       description: |-
-        There is one question for each name. Until it is answered, the owners count as different people
-        and polls have the warning `namesakes_unanswered`. The access is recorded in the audit log.
+        There is one question for each name. Until it is answered, a poll that includes these owners can
+        neither publish its roll nor be announced. The access is recorded in the audit log.
 
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
@@ -22000,12 +21178,7 @@ paths:
                             type: string
                             description: Masked names of the right holders.
                           use:
-                            type: string
-                            enum:
-                            - residential
-                            - shop
-                            - parking
-                            - storage
+                            $ref: "#/components/schemas/UnitUse"
                       description: A unit.
                     description: The items, in the requested order.
                   next:
@@ -22350,8 +21523,7 @@ paths:
                         id:
                           type: string
                         made_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         made_by:
                           type: string
                           description: The account that created this version.
@@ -22363,10 +21535,7 @@ paths:
                           format: int64
                           description: Version number, from 1.
                         origin:
-                          type: string
-                          enum:
-                          - import
-                          - amendment
+                          $ref: "#/components/schemas/RollOrigin"
                         parking:
                           type: integer
                           format: int64
@@ -22530,17 +21699,7 @@ paths:
                           facets:
                             type: array
                             items:
-                              type: string
-                              enum:
-                              - use
-                              - area
-                              - area_basis
-                              - certificate
-                              - holders
-                              - share
-                              - developer
-                              - representative
-                              - guardian
+                              $ref: "#/components/schemas/RollFacet"
                             description: The names of the unit's properties that changed.
                       description: How a unit changed between two versions of the roll.
                     description: The items, in a fixed order.
@@ -23075,6 +22234,10 @@ paths:
       responses:
         "200":
           description: The saved changes
+          headers:
+            ETag:
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -23109,6 +22272,12 @@ paths:
         required: true
         schema:
           type: string
+      - name: If-Match
+        in: header
+        description: The last ETag you received
+        required: true
+        schema:
+          type: string
       requestBody:
         content:
           application/json:
@@ -23118,6 +22287,10 @@ paths:
       responses:
         "200":
           description: Saved
+          headers:
+            ETag:
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -23130,12 +22303,16 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
+        "428":
+          $ref: "#/components/responses/PreconditionRequired"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -23216,14 +22393,7 @@ paths:
                           type: boolean
                           description: Whether the person works for the property management company.
                         role:
-                          type: string
-                          enum:
-                          - chair
-                          - member
-                          - supervisor
-                          - teller
-                          - canvasser
-                          - auditor
+                          $ref: "#/components/schemas/Role"
                         version:
                           type: integer
                           format: int64
@@ -23317,8 +22487,8 @@ paths:
       - staff
       summary: Create a password reset link for a staff member.
       description: |-
-        The caller must be allowed to grant every role that the account has. If the service uses SMS
-        template set 4, the account holder is notified by SMS.
+        The caller must be allowed to grant every role that the account has. The account holder is
+        notified by SMS.
 
         **Roles:** `chair`, `operator`.
 
@@ -23555,24 +22725,13 @@ paths:
                       - mark
                       properties:
                         erase_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: When the copy is erased, unless erasure is on hold. Missing if there is no copy.
                         id:
                           type: string
                         kind:
-                          type: string
+                          $ref: "#/components/schemas/BoardEntryKind"
                           description: The kind of an entry.
-                          enum:
-                          - notice
-                          - rules
-                          - decision
-                          - service_contract
-                          - contract
-                          - fund
-                          - committee
-                          - expenses
-                          - accounts
                         mark:
                           $ref: "#/components/schemas/TakeDownMark"
                         number:
@@ -23584,13 +22743,7 @@ paths:
                           format: int64
                           description: The number of a comment, or the position of a reply. 0 for the subject itself.
                         subject:
-                          type: string
-                          enum:
-                          - entry
-                          - list
-                          - comment
-                          - petition
-                          - issue
+                          $ref: "#/components/schemas/TakeDownSubject"
                         subject_id:
                           type: string
                           description: The id of the entry, list, petition or issue.
@@ -24752,6 +23905,12 @@ paths:
         required: true
         schema:
           type: string
+      - name: If-Match
+        in: header
+        description: The term's latest ETag
+        required: true
+        schema:
+          type: string
       requestBody:
         content:
           application/json:
@@ -24787,12 +23946,16 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
+        "428":
+          $ref: "#/components/responses/PreconditionRequired"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -24926,8 +24089,7 @@ paths:
                       - waiting
                       properties:
                         created_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         failure:
                           $ref: "#/components/schemas/WebhookFailure"
                           description: Missing unless the last attempt failed.
@@ -25829,8 +24991,7 @@ paths:
                           type: string
                           description: The network address.
                         at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         client:
                           type: string
                           description: The beginning of the client's `User-Agent`.
@@ -25838,22 +24999,11 @@ paths:
                           type: boolean
                           description: Whether this sign-in started the caller's current session.
                         event:
-                          type: string
+                          $ref: "#/components/schemas/SignInEvent"
                           description: |-
                             The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
                             A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
                             More kinds may be added later.
-                          enum:
-                          - password
-                          - code
-                          - known_browser
-                          - token
-                          - code_asked
-                          - wrong_password
-                          - wrong_code
-                          - revoked_token
-                          - locked
-                          - reset_link
                         id:
                           type: string
                         login:
@@ -25925,11 +25075,9 @@ paths:
                       - created_at
                       properties:
                         created_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         expires_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: Missing if the token never expires.
                         id:
                           type: string
@@ -25945,17 +25093,13 @@ paths:
                         scopes:
                           type: array
                           items:
-                            type: string
-                            enum:
-                            - roll
-                            - events
+                            $ref: "#/components/schemas/TokenScope"
                           description: The parts of the API to which the token is limited. Missing if it has no such limit.
                         sign_in_only:
                           type: boolean
                           description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
                         used_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: When the token was last used, to within an hour. Missing if it has never been used.
                     description: The items, in a fixed order.
                   next:
@@ -26219,10 +25363,7 @@ paths:
                         id:
                           type: string
                         kind:
-                          type: string
-                          enum:
-                          - street
-                          - district
+                          $ref: "#/components/schemas/OfficeKind"
                         name:
                           type: string
                     description: The items, in a fixed order.
@@ -26528,8 +25669,7 @@ paths:
                           items:
                             type: string
                         expires_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         id:
                           type: string
                         invited_by:
@@ -26541,23 +25681,9 @@ paths:
                           type: string
                           description: The name of the invited person, if given.
                         role:
-                          type: string
-                          enum:
-                          - chair
-                          - member
-                          - supervisor
-                          - teller
-                          - canvasser
-                          - auditor
-                          - property_company
-                          - operator
+                          $ref: "#/components/schemas/InvitedRole"
                         state:
-                          type: string
-                          enum:
-                          - open
-                          - used
-                          - withdrawn
-                          - expired
+                          $ref: "#/components/schemas/InvitationState"
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -26778,6 +25904,9 @@ paths:
                           description: |-
                             Whether a chair has a valid invitation but has not joined yet. False if the community has a
                             chair.
+                        committee_problem:
+                          $ref: "#/components/schemas/CommitteeProblem"
+                          description: Why the committee cannot work normally, if so. The community then needs attention.
                         community:
                           type: string
                           description: The community's id.
@@ -27510,26 +26639,10 @@ paths:
                           type: string
                           description: The entry's id. Missing for a poll's notice.
                         kind:
-                          type: string
-                          enum:
-                          - notice
-                          - rules
-                          - decision
-                          - service_contract
-                          - contract
-                          - fund
-                          - committee
-                          - expenses
-                          - accounts
+                          $ref: "#/components/schemas/BoardEntryKind"
                         origin:
-                          type: string
+                          $ref: "#/components/schemas/BoardOrigin"
                           description: Who wrote the entry. Missing for a poll's notice.
-                          enum:
-                          - typed
-                          - meeting
-                          - term
-                          - result
-                          - setting
                         poll:
                           type: string
                           description: For a poll's notice, the poll's id. Missing until the poll has a public page.
@@ -27540,28 +26653,15 @@ paths:
                           type: string
                           description: For a poll's notice, the poll's title. Present with `poll`.
                         posted_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         relayed_by:
-                          type: string
+                          $ref: "#/components/schemas/Enterer"
                           description: The role of the person who entered the item on behalf of another body (代录).
-                          enum:
-                          - chair
-                          - member
-                          - supervisor
-                          - operator
-                          - staff
-                          - director
-                          - committee_member
                         signer:
                           type: string
                           description: The signing body. Present only for a manually written entry that has `relayed_by`.
                         state:
-                          type: string
-                          enum:
-                          - posted
-                          - files_taken_down
-                          - taken_down
+                          $ref: "#/components/schemas/BoardEntryState"
                         title:
                           type: string
                           description: The title. Empty if the entry was taken down, unless the service generated it.
@@ -28866,6 +27966,12 @@ paths:
           type: integer
           format: int64
           minimum: 1
+      - name: Yepiao-Secret
+        in: header
+        description: The issue's secret, to read the replies that await approval
+        required: false
+        schema:
+          type: string
       responses:
         "200":
           description: The issue
@@ -28873,6 +27979,8 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PublicIssue"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
         "404":
           $ref: "#/components/responses/NotFound"
         "429":
@@ -28881,6 +27989,7 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
+      - secret: []
   "/api/v1/public/communities/{community}/issues/{issue}/additions":
     post:
       tags:
@@ -30379,21 +29488,8 @@ paths:
                             Whether the voting period passed without voting being opened. The state stays `announced`
                             until the poll is cancelled.
                         state:
-                          type: string
+                          $ref: "#/components/schemas/Phase"
                           description: The poll's state.
-                          enum:
-                          - draft
-                          - roll_published
-                          - nominating
-                          - candidates_published
-                          - announced
-                          - open
-                          - closed
-                          - counted
-                          - published
-                          - final
-                          - filed
-                          - cancelled
                         title:
                           type: string
                           description: The title, followed by the poll's scope if it covers only part of the community.
@@ -30875,34 +29971,6 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
-  "/api/v1/public/notices/{digest}/text":
-    get:
-      tags:
-      - public
-      summary: Get the notice as plain text.
-      operationId: public_notice_text
-      parameters:
-      - name: digest
-        in: path
-        description: The notice's SHA-256 in hexadecimal, as printed on it.
-        required: true
-        schema:
-          type: string
-      responses:
-        "200":
-          description: The text
-          content:
-            text/plain:
-              schema:
-                type: string
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-      security:
-      - {}
   /api/v1/public/places:
     get:
       tags:
@@ -30983,21 +30051,8 @@ paths:
                         id:
                           type: string
                         state:
-                          type: string
+                          $ref: "#/components/schemas/Phase"
                           description: The poll's state.
-                          enum:
-                          - draft
-                          - roll_published
-                          - nominating
-                          - candidates_published
-                          - announced
-                          - open
-                          - closed
-                          - counted
-                          - published
-                          - final
-                          - filed
-                          - cancelled
                         title:
                           type: string
                     description: The items, in a fixed order.
@@ -32092,49 +31147,6 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
-  "/api/v1/public/polls/{poll}/cast-sessions/request":
-    post:
-      tags:
-      - voting
-      summary: Ask for a paper ballot or a new slip, using the current slip.
-      description: |-
-        Notifies staff; nothing is voided. No second factor is needed. A repeated request creates no
-        duplicate.
-
-        **Authentication:** `session` in the request body.
-      operationId: voting_request_with_slip
-      parameters:
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewSessionRequest"
-        required: true
-      responses:
-        "204":
-          description: Recorded
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-      security:
-      - {}
   "/api/v1/public/polls/{poll}/cast-sessions/token":
     post:
       tags:
@@ -33015,58 +32027,6 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
-  "/api/v1/public/polls/{poll}/nominations/code/again":
-    post:
-      tags:
-      - nominations
-      summary: Request the code again.
-      description: This is possible only once, and at least a minute after the first request.
-      operationId: nominations_ask_again
-      parameters:
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/WhoAsksAgain"
-        required: true
-      responses:
-        "202":
-          description: The challenge and its time limits
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/CodeSent"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-      security:
-      - {}
   "/api/v1/public/polls/{poll}/nominations/forms":
     post:
       tags:
@@ -33327,29 +32287,12 @@ paths:
                           type: string
                           description: SHA-256 of the frozen notice, hexadecimal; missing for a draft.
                         frozen_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         id:
                           type: string
                         kind:
-                          type: string
+                          $ref: "#/components/schemas/NoticeKind"
                           description: The kind of notice.
-                          enum:
-                          - group_formed
-                          - roll
-                          - draft_rules
-                          - candidate_method
-                          - call_for_candidates
-                          - candidates
-                          - meeting
-                          - voting_opens
-                          - reminder
-                          - extension
-                          - counting
-                          - result
-                          - first_committee_meeting
-                          - filing
-                          - correction
                         title:
                           type: string
                     description: The items, in a fixed order.
@@ -33421,19 +32364,12 @@ paths:
                       - name
                       properties:
                         about:
-                          type: string
-                          enum:
-                          - roll
-                          - candidates
-                          - notice
-                          - ballot
-                          - result
+                          $ref: "#/components/schemas/ObjectionTopic"
                         answer:
                           $ref: "#/components/schemas/AnswerShown"
                           description: The answer. Missing until the objection is answered.
                         at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         name:
                           type: string
                           description: The objector's masked name, for example `王**`.
@@ -33441,24 +32377,10 @@ paths:
                           type: integer
                           format: int64
                         state:
-                          type: string
+                          $ref: "#/components/schemas/Phase"
                           description: The poll's state when the objection was submitted.
-                          enum:
-                          - draft
-                          - roll_published
-                          - nominating
-                          - candidates_published
-                          - announced
-                          - open
-                          - closed
-                          - counted
-                          - published
-                          - final
-                          - filed
-                          - cancelled
                         withdrawn_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: |-
                             When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
                             anyway, this field is omitted.
@@ -33719,7 +32641,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "410":
           description: |-
-            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/public/polls/{poll}/record/code` and `POST …/public/polls/{poll}/record/pass`.
+            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the `secret` in the `Yepiao-Secret` header.
             - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
@@ -34051,7 +32973,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/public/polls/{poll}/record/code` and `POST …/public/polls/{poll}/record/pass`.
+            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the `secret` in the `Yepiao-Secret` header.
             - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
@@ -34083,96 +33005,6 @@ paths:
       - {}
       - session: []
       - secret: []
-  "/api/v1/public/polls/{poll}/record/code":
-    post:
-      tags:
-      - counting
-      summary: Request an SMS code for access to a record that is no longer public.
-      description: |-
-        The code is sent to the owner's phone number on the newest roll. The response does not reveal
-        whether there is such a number.
-      operationId: counting_request_record_code
-      parameters:
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RecordReader"
-        required: true
-      responses:
-        "202":
-          description: The challenge and its expiry
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecordCodeSent"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-      security:
-      - {}
-  "/api/v1/public/polls/{poll}/record/pass":
-    post:
-      tags:
-      - counting
-      summary: Exchange the SMS code for a download token.
-      description: |-
-        The token gives access to the record and its archives for an hour. The audit log records each
-        download and the owner's unit.
-      operationId: counting_create_record_pass
-      parameters:
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RecordReaderProof"
-        required: true
-      responses:
-        "201":
-          description: The download token
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RecordPass"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-      security:
-      - {}
   "/api/v1/public/polls/{poll}/result":
     get:
       tags:
@@ -34876,26 +33708,10 @@ paths:
                       - round
                       properties:
                         action:
-                          type: string
+                          $ref: "#/components/schemas/StepAction"
                           description: What the step did.
-                          enum:
-                          - publish_roll
-                          - open_nomination
-                          - publish_candidates
-                          - announce
-                          - open
-                          - extend
-                          - close
-                          - count
-                          - publish_result
-                          - make_final
-                          - file
-                          - go_back
-                          - cancel
-                          - excuse_notice
                         at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         override_reason:
                           type: string
                           description: |-
@@ -34909,21 +33725,8 @@ paths:
                           format: int64
                           description: The poll's round number after the step.
                         state:
-                          type: string
+                          $ref: "#/components/schemas/Phase"
                           description: The poll's state after the step.
-                          enum:
-                          - draft
-                          - roll_published
-                          - nominating
-                          - candidates_published
-                          - announced
-                          - open
-                          - closed
-                          - counted
-                          - published
-                          - final
-                          - filed
-                          - cancelled
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -35400,40 +34203,6 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/SmsState"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
-      security:
-      - {}
-  /api/v1/public/trustee/count:
-    post:
-      tags:
-      - counting
-      summary: Get the progress of a count as a trustee.
-      description: "**Authentication:** `secret` in the request body."
-      operationId: counting_look
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/CountByLink"
-        required: true
-      responses:
-        "200":
-          description: The progress
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/CountOfTrustee"
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "413":
-          $ref: "#/components/responses/ContentTooLarge"
-        "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -36370,8 +35139,7 @@ paths:
                           type: string
                           description: The network address.
                         at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         client:
                           type: string
                           description: The beginning of the client's `User-Agent`.
@@ -36379,22 +35147,11 @@ paths:
                           type: boolean
                           description: Whether this sign-in started the caller's current session.
                         event:
-                          type: string
+                          $ref: "#/components/schemas/SignInEvent"
                           description: |-
                             The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
                             A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
                             More kinds may be added later.
-                          enum:
-                          - password
-                          - code
-                          - known_browser
-                          - token
-                          - code_asked
-                          - wrong_password
-                          - wrong_code
-                          - revoked_token
-                          - locked
-                          - reset_link
                         id:
                           type: string
                         login:
@@ -36518,11 +35275,9 @@ paths:
                       - created_at
                       properties:
                         created_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                         expires_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: Missing if the token never expires.
                         id:
                           type: string
@@ -36538,17 +35293,13 @@ paths:
                         scopes:
                           type: array
                           items:
-                            type: string
-                            enum:
-                            - roll
-                            - events
+                            $ref: "#/components/schemas/TokenScope"
                           description: The parts of the API to which the token is limited. Missing if it has no such limit.
                         sign_in_only:
                           type: boolean
                           description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
                         used_at:
-                          type: string
-                          format: date-time
+                          $ref: "#/components/schemas/DateTime"
                           description: When the token was last used, to within an hour. Missing if it has never been used.
                     description: The items, in a fixed order.
                   next:
@@ -36701,12 +35452,7 @@ paths:
                         own_limits:
                           type: array
                           items:
-                            type: string
-                            enum:
-                            - sms_per_day
-                            - sms_per_estate
-                            - estate_mib
-                            - database_mib
+                            $ref: "#/components/schemas/LimitName"
                           description: The limits that were set for this community alone.
                         quota_bytes:
                           type: integer
@@ -36817,7 +35563,7 @@ paths:
           maxLength: 4000
       - name: limit
         in: query
-        description: "Maximum number of communities on the page: 1 to 200, by default 200."
+        description: "Maximum number of communities on the page: 1 to 200, by default 50."
         required: false
         schema:
           type: integer
@@ -36932,13 +35678,9 @@ components:
           example: 湖光小区
           maxLength: 60
           minLength: 1
-        office:
-          $ref: "#/components/schemas/IgnoredField"
         place_checked:
           type: boolean
           description: Send `true` once somebody has read what the place allows. This ends the `check_place` task.
-        rehearsal_of:
-          $ref: "#/components/schemas/IgnoredField"
         rules:
           type: string
           description: |-
@@ -36946,26 +35688,20 @@ components:
             Changing it also changes the rules of the community's drafts.
           example: jilin-changchun
         time_zone:
-          type: string
-          description: IANA name of the time zone.
-          default: Asia/Shanghai
+          type:
+          - string
+          - "null"
+          description: |-
+            IANA name of the time zone. If omitted, the current value is kept, which is `Asia/Shanghai`
+            for a new community.
         unsupported_place:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/UnsupportedPlace"
             description: |-
-              The community's place, if Yepiao has no rule set for it. Polls and results then carry a
-              warning. It is ignored unless `rules` is `national`. Omit it to keep the current value, or
-              send `null` to clear it.
-            enum:
-            - guangzhou
-            - hangzhou
-            - nanjing
-            - shenzhen
-            - sichuan
-            - wuhan
+              The community's place, if Yepiao has no rule set for it. `rules` must then be `national`, and
+              new polls fail with `place_unsupported`. A new community takes it from `address` by default.
+              Omit it to keep the current value, or send `null` to clear it.
           - type: "null"
-        wipe_at:
-          $ref: "#/components/schemas/IgnoredField"
       additionalProperties: false
     AboutPoll:
       type: object
@@ -36981,35 +35717,22 @@ components:
           description: The attachments that apply to the whole poll.
         ballot:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/BallotKind"
             description: |-
               Whether paper ballots are `secret`, or `signed` (记名) on the same sheet as the marks. Signed
               ballots need `paper_only`, and turning that off makes them secret again. This cannot be
-              changed once the roll is published. If omitted, the current value is kept, which is `secret`
-              for a new poll. `…/next` keeps signed ballots unless you ask for something else.
-            enum:
-            - secret
-            - signed
+              changed once the roll is published. If omitted, the current value is kept. A new poll has
+              signed ballots if local law asks for them, and `…/next` keeps those of the earlier poll.
           - type: "null"
-        began_from:
-          $ref: "#/components/schemas/IgnoredField"
         convener:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/Convener"
             description: |-
               The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
-              its convener, a new poll defaults to `preparatory_group`, and a poll created with `…/next`
-              uses the suggested convener.
-            enum:
-            - preparatory_group
-            - owners_committee
-            - renewal_group
-            - management_board
-            - residents_committee
-            - street_office
+              its convener. A new poll gets `owners_committee` during a committee's term,
+              `residents_committee` after it, and `preparatory_group` if there has been none. A poll
+              created with `…/next` uses the suggested convener.
           - type: "null"
-        decided_nothing:
-          $ref: "#/components/schemas/IgnoredField"
         extent:
           type: array
           items:
@@ -37021,17 +35744,14 @@ components:
           - "null"
           description: |-
             Whether this is the community's first meeting, whose notices cite additional local articles.
-            If omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
-        follows:
-          $ref: "#/components/schemas/IgnoredField"
+            If omitted, a poll keeps its value. A new poll is a first meeting if the community has never
+            had a committee, and either the preparatory group convenes it or no other poll is public.
         items:
           type: array
           items:
             $ref: "#/components/schemas/NewItem"
           description: The questions, in the order of the ballot.
           maxItems: 50
-        offer_seed:
-          $ref: "#/components/schemas/IgnoredField"
         paper_only:
           type:
           - boolean
@@ -37039,7 +35759,8 @@ components:
           description: |-
             Whether owners vote only on paper. Requests for slips and voting sessions then fail with
             `paper_only`. This cannot be changed once the roll is published. If omitted, the current
-            value is kept, which is false for a new poll.
+            value is kept. A new poll uses only paper if its ballots are signed by default, if local law
+            prescribes the official platform, or if the service has no public address.
         petition:
           type:
           - string
@@ -37047,14 +35768,6 @@ components:
           description: |-
             The id of the submitted petition that this poll responds to. The suggested dates then take
             the petition's deadline into account. If omitted, the current value is kept.
-        posts_choices:
-          $ref: "#/components/schemas/IgnoredField"
-        relayed_by:
-          $ref: "#/components/schemas/IgnoredField"
-        run_off:
-          $ref: "#/components/schemas/IgnoredField"
-        struck:
-          $ref: "#/components/schemas/IgnoredField"
         text:
           type: string
           description: The poll's description. It can be empty.
@@ -37166,11 +35879,7 @@ components:
       - action
       properties:
         action:
-          type: string
-          enum:
-          - fix
-          - leave_out
-          - confirm
+          $ref: "#/components/schemas/ImportActionKind"
         code:
           type:
           - string
@@ -37252,18 +35961,15 @@ components:
             $ref: "#/components/schemas/CheckedBallot"
           description: For a valid check, one entry for each running poll that covers the owner and accepts checks.
         checked_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         ended_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the check was replaced or revoked, or the owner signed out everywhere.
         ended_by:
           type: string
           description: The name of the person who revoked the check, or made a newer one.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         id:
           type: string
         state:
@@ -37317,11 +36023,8 @@ components:
           format: int64
           description: The size of the stored file.
         media:
-          type: string
+          $ref: "#/components/schemas/StoredMediaType"
           description: "`image/jpeg` or `application/pdf`."
-          enum:
-          - image/jpeg
-          - application/pdf
         sha256:
           type: string
           description: |-
@@ -37393,14 +36096,9 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         decision:
-          type: string
-          enum:
-          - upheld
-          - partly
-          - rejected
+          $ref: "#/components/schemas/ObjectionDecision"
         disputed:
           $ref: "#/components/schemas/Weights"
           description: |-
@@ -37418,11 +36116,8 @@ components:
       - numbers
       properties:
         awaiting:
-          type: string
+          $ref: "#/components/schemas/Awaited"
           description: What the result is now waiting for, if anything.
-          enum:
-          - ruling
-          - recount
         numbers:
           type: array
           items:
@@ -37439,6 +36134,12 @@ components:
           type: boolean
         standing:
           $ref: "#/components/schemas/Standings"
+    AreaBasis:
+      type: string
+      enum:
+      - register
+      - survey
+      - contract
     Assignment:
       type: object
       description: The buildings assigned to a canvasser.
@@ -37500,6 +36201,11 @@ components:
           description: The account's password.
           maxLength: 1024
       additionalProperties: false
+    Awaited:
+      type: string
+      enum:
+      - ruling
+      - recount
     BTreeMap:
       type: object
       additionalProperties:
@@ -37521,6 +36227,46 @@ components:
         to:
           $ref: "#/components/schemas/EarlierState"
       additionalProperties: false
+    BacklogKind:
+      type: string
+      enum:
+      - chair_missing
+      - member_missing
+      - roll_missing
+      - imports
+      - claims
+      - issues_new
+      - issues_open
+      - issues_overdue
+      - issue_replies
+      - members_in_doubt
+      - term_proposals
+      - many_looks
+      - accounts_outlived
+      - list_comments
+      - lists_to_close
+      - poll_missing
+      - next_step
+      - objections
+      - nominations
+      - opening_blocked
+      - notices_to_write
+      - notice_drafts
+      - notices_to_post
+      - deliveries
+      - voter_requests
+      - door_wishes
+      - envelopes
+      - paper_count
+      - paper_seal
+      - failed_messages
+      - sms_out
+      - sms_signature
+      - restored
+      - log_waits
+      - erasures
+      - erasure_held
+      - run_off
     BallotBox:
       type: object
       description: A ballot box. Its `seal` is confirmed by two people, and a `proposal` is waiting for the second.
@@ -37544,11 +36290,17 @@ components:
         seal:
           $ref: "#/components/schemas/BoxStatement"
         state:
-          type: string
-          enum:
-          - unconfirmed
-          - scanning
-          - balanced
+          $ref: "#/components/schemas/BoxState"
+    BallotKind:
+      type: string
+      enum:
+      - secret
+      - signed
+    BallotLaw:
+      type: string
+      enum:
+      - secret
+      - signed
     BallotsIn:
       type: object
       description: The number of valid, blank and invalid ballots.
@@ -37604,19 +36356,10 @@ components:
           $ref: "#/components/schemas/Words"
           description: The calls that remove the blocker, for programmers. The step's error has the same `hint`.
         period:
-          type: string
+          $ref: "#/components/schemas/LegalPeriod"
           description: The legal period that blocks the step. This is also its key in `override_reasons`.
-          enum:
-          - roll
-          - candidates
-          - notice
-          - vote_window
-          - result_publish
-          - result_comment
-          - filing
         until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The time at which this condition stops blocking the step.
         words:
           $ref: "#/components/schemas/Words"
@@ -37670,8 +36413,7 @@ components:
           type: string
           description: The community's public key. It also verifies the receipts and signed tallies of lists.
         proved_from:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the signed log began. Older entries were added to the log at this time.
     BoardContent:
       type: object
@@ -37742,15 +36484,8 @@ components:
             $ref: "#/components/schemas/RelayedSigner"
           description: The signers that the caller does not represent.
         signer:
-          type: string
+          $ref: "#/components/schemas/Convener"
           description: The suggested signer.
-          enum:
-          - preparatory_group
-          - owners_committee
-          - renewal_group
-          - management_board
-          - residents_committee
-          - street_office
         street_signature:
           type: string
           description: The subdistrict office's name as it appears in a signature.
@@ -37790,64 +36525,52 @@ components:
         id:
           type: string
         kind:
-          type: string
-          enum:
-          - notice
-          - rules
-          - decision
-          - service_contract
-          - contract
-          - fund
-          - committee
-          - expenses
-          - accounts
+          $ref: "#/components/schemas/BoardEntryKind"
         number:
           type: integer
           format: int64
           description: The entry's number. Each community counts from 1, and skips numbers only after a restore.
         origin:
-          type: string
+          $ref: "#/components/schemas/BoardOrigin"
           description: |-
             Whether staff wrote the entry (`typed`) or the service generated it. A `result` or `setting`
             entry cannot be corrected or taken down.
-          enum:
-          - typed
-          - meeting
-          - term
-          - result
-          - setting
         posted_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         relayed_by:
-          type: string
+          $ref: "#/components/schemas/Enterer"
           description: The role of the person who posted the entry on behalf of another body (代录).
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
         remainder:
           $ref: "#/components/schemas/BoardFigures"
           description: The parts of the entry that stay public after a take-down.
         state:
-          type: string
-          enum:
-          - posted
-          - files_taken_down
-          - taken_down
+          $ref: "#/components/schemas/BoardEntryState"
         taken_down:
           $ref: "#/components/schemas/TakeDownMark"
           description: Present if the entry or its files were taken down.
         taken_down_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         typed_result:
           type: boolean
           description: Whether this is a manually written entry that resembles the result of a vote.
+    BoardEntryKind:
+      type: string
+      enum:
+      - notice
+      - rules
+      - decision
+      - service_contract
+      - contract
+      - fund
+      - committee
+      - expenses
+      - accounts
+    BoardEntryState:
+      type: string
+      enum:
+      - posted
+      - files_taken_down
+      - taken_down
     BoardFigures:
       type: object
       description: The figures of an entry, without any text written by staff.
@@ -37888,6 +36611,14 @@ components:
           items:
             type: string
           description: The canonical JSON of each leaf that the checkpoint covers, oldest first.
+    BoardOrigin:
+      type: string
+      enum:
+      - typed
+      - meeting
+      - term
+      - result
+      - setting
     BoardPeriod:
       type: object
       description: A range of dates in the community's time zone. Both ends are included.
@@ -37943,29 +36674,6 @@ components:
           type: integer
           format: int64
           minimum: 0
-    BoardTakeDown:
-      type: object
-      description: A request to take down an entry or only its files.
-      required:
-      - only_files
-      properties:
-        ground:
-          oneOf:
-          - type: string
-            description: The publicly visible reason.
-            enum:
-            - personal_data
-            - abuse
-            - other
-          - type: "null"
-        only_files:
-          type: boolean
-          description: If true, only the files are taken down and the text stays public.
-        reason:
-          type: string
-          description: A free-text explanation. Only supervisors can read it.
-          maxLength: 500
-      additionalProperties: false
     BoardWords:
       type: object
       description: A draft entry to check before posting.
@@ -38044,8 +36752,7 @@ components:
           description: The number of envelopes in the box.
           minimum: 0
         sealed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         tellers:
           type: array
           items:
@@ -38057,6 +36764,12 @@ components:
           type: integer
           description: The number of the box's envelopes that were recorded as valid so far.
           minimum: 0
+    BoxState:
+      type: string
+      enum:
+      - unconfirmed
+      - scanning
+      - balanced
     BoxStatement:
       type: object
       description: What one or two people stated about a box.
@@ -38084,8 +36797,7 @@ components:
           type: string
           description: The reason, if this is a correction.
         sealed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         tellers:
           type: array
           items:
@@ -38110,9 +36822,7 @@ components:
           description: Every box, including those that nobody has confirmed yet.
         emptied_afterwards:
           type: boolean
-          description: |-
-            Whether some boxes are emptied only after voting ends. This is the case if paper ballots
-            were issued with `boxes: true`.
+          description: Whether paper ballots were issued for boxes, which are emptied only after voting ends.
         openings:
           type: array
           items:
@@ -38250,17 +36960,13 @@ components:
           format: int64
           description: The number of the random draw.
         published_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         reason:
           type: string
           description: The reason for the manually chosen order of the names in `undecided`.
         rule:
-          type: string
+          $ref: "#/components/schemas/CandidateOrderRule"
           description: "The rule for the order: `strokes` (姓氏笔画) or `draw`."
-          enum:
-          - strokes
-          - draw
         unchecked_forms:
           type: integer
           format: int64
@@ -38279,6 +36985,11 @@ components:
           items:
             $ref: "#/components/schemas/WarningShown"
           description: Warnings to check before anything is printed.
+    CandidateOrderRule:
+      type: string
+      enum:
+      - strokes
+      - draw
     CandidateProposal:
       type: object
       description: The list of candidates as it would be published now.
@@ -38372,7 +37083,7 @@ components:
       - cause
       properties:
         cause:
-          type: string
+          $ref: "#/components/schemas/StrikeCause"
           description: |-
             Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died`
             (去世).
@@ -38402,8 +37113,7 @@ components:
           type: string
           description: SHA-256 of the candidates' canonical JSON.
         published_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
     CandidatesTied:
       type: object
       description: Candidates who are tied, when there are not enough seats or alternate positions for all of them.
@@ -38468,15 +37178,13 @@ components:
           type: string
           description: Identifies the sent code. Send it back together with the code.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         phone:
           type: string
           description: The masked phone number.
           example: 138****5678
         sends_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the code will be sent.
         sms_unavailable:
           $ref: "#/components/schemas/SmsUnavailable"
@@ -38509,8 +37217,7 @@ components:
           $ref: "#/components/schemas/CountsNow"
           description: The voter's currently valid ballot. Missing if there is none.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the session expires if no second factor is confirmed.
         hindrance:
           type: string
@@ -38529,12 +37236,7 @@ components:
         levels:
           type: array
           items:
-            type: string
-            enum:
-            - sms
-            - witness
-            - official
-            - digits
+            $ref: "#/components/schemas/Identification"
           description: The methods by which the voter can be identified.
         pairing:
           type: string
@@ -38543,12 +37245,8 @@ components:
           type: boolean
           description: Whether the voter has not voted and has a pending request for a paper ballot.
         revote:
-          type: string
+          $ref: "#/components/schemas/Revote"
           description: Whether a ballot can be replaced.
-          enum:
-          - "no"
-          - once
-          - until_close
         session:
           type: string
           description: Secret that identifies the session from now on.
@@ -38578,24 +37276,19 @@ components:
           type: string
           description: "The token to send in the header `Authorization: Bearer …`."
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the token expires.
         level:
-          type: string
+          $ref: "#/components/schemas/Identification"
           description: How the voter was identified.
-          enum:
-          - sms
-          - witness
-          - official
-          - digits
         renewable_until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The time until which the token can be renewed with a new proof of possession.
     Certificate:
       type: object
-      description: The content of the signed certificate.
+      description: |-
+        The content of the signed certificate, without any outcome that has no effect. An annulled item
+        lists nobody as elected, and has no `winner`, `run_off` or `sentences`.
       required:
       - phi
       - origin
@@ -38645,6 +37338,18 @@ components:
         rules:
           type: string
           description: SHA-256 of the rule set.
+    CertifiedVerdict:
+      type: string
+      enum:
+      - annulled
+      - too_few_took_part
+      - carried
+      - rejected
+      - no_decision
+      - too_few_elected
+      - tied
+      - seats_empty
+      - complete
     Challenge:
       type: object
       description: A nonce for one proof of possession.
@@ -38653,12 +37358,17 @@ components:
       - expires_at
       properties:
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the nonce expires.
         nonce:
           type: string
           description: 32 bytes in hexadecimal.
+    Channel:
+      type: string
+      enum:
+      - electronic
+      - paper
+      - assisted
     CheckOffer:
       type: object
       description: Where owners can be checked in person.
@@ -38703,8 +37413,7 @@ components:
       - expires_at
       properties:
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         secret:
           type: string
           description: Needed to collect the result. Do not display it.
@@ -38797,13 +37506,10 @@ components:
       - sentences
       properties:
         majority:
-          type: string
+          $ref: "#/components/schemas/Majority"
           description: |-
             The majority that an option needs: `ordinary` (more than half) or `special` (at least three
             quarters).
-          enum:
-          - ordinary
-          - special
         options:
           type: array
           items:
@@ -38826,18 +37532,8 @@ components:
             $ref: "#/components/schemas/SentenceSaid"
           description: Sentences that describe the turnout, the outcome, and each option.
         subject:
-          type: string
+          $ref: "#/components/schemas/ItemSubject"
           description: The legal category, as stated in `package.json`.
-          enum:
-          - rules_of_procedure
-          - management_rules
-          - committee
-          - property_company
-          - use_of_fund
-          - raising_of_fund
-          - rebuilding
-          - common_parts
-          - other_major
         title:
           type: string
         turnout:
@@ -38874,15 +37570,10 @@ components:
         took_part:
           $ref: "#/components/schemas/Votes"
         verdict:
-          type: string
+          $ref: "#/components/schemas/MatterVerdict"
           description: |-
             `carried` if an option has the required majority, or `rejected` if the owners turned them
             all down.
-          enum:
-          - too_few_took_part
-          - carried
-          - rejected
-          - no_decision
         winner:
           type: integer
           format: int64
@@ -38906,7 +37597,7 @@ components:
       - source
       properties:
         basis:
-          type: string
+          $ref: "#/components/schemas/RuleBasis"
           description: |-
             `L`: taken from the statute. `S`: taken from a secondary source. `A`: a Yepiao default that
             is not required by law.
@@ -38927,20 +37618,11 @@ components:
       - version
       properties:
         basis:
-          type: string
-          enum:
-          - certificate
-          - contract
-          - judgment
-          - inheritance
-          - construction
-          - handover
+          $ref: "#/components/schemas/ClaimBasis"
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         decided_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         due_on:
           type: string
           format: date
@@ -38954,31 +37636,28 @@ components:
           type: string
           description: The reference number that was given to the claimant.
         reason:
-          type: string
+          $ref: "#/components/schemas/ClaimRejectionReason"
           description: The reason for a rejection.
-          enum:
-          - not_proven
-          - unreadable
-          - other_holder
-          - unit_unknown
-          - repeated
-          - nothing_to_change
         roll:
           type: string
           description: The version of the roll that contains the confirmed claim.
         state:
-          type: string
-          enum:
-          - open
-          - confirmed
-          - rejected
-          - withdrawn
+          $ref: "#/components/schemas/ClaimStatus"
         unit:
           $ref: "#/components/schemas/Unit"
         version:
           type: integer
           format: int64
           description: The current version. Put it in quotation marks when you send it in `If-Match`.
+    ClaimBasis:
+      type: string
+      enum:
+      - certificate
+      - contract
+      - judgment
+      - inheritance
+      - construction
+      - handover
     ClaimMade:
       type: object
       description: Number and secret of a new claim. They cannot be shown again.
@@ -38995,9 +37674,17 @@ components:
         secret:
           type: string
           description: The secret that gives access to the claim. Send it in the `Yepiao-Secret` header.
+    ClaimRejectionReason:
+      type: string
+      enum:
+      - not_proven
+      - unreadable
+      - other_holder
+      - unit_unknown
+      - repeated
+      - nothing_to_change
     ClaimState:
       type: object
-      title: ClaimProgress
       description: The state of a claim.
       required:
       - number
@@ -39011,11 +37698,9 @@ components:
           type: string
           description: The preparatory group's answer.
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         decided_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         due_on:
           type: string
           format: date
@@ -39035,31 +37720,22 @@ components:
         number:
           type: string
         reason:
-          type: string
+          $ref: "#/components/schemas/ClaimRejectionReason"
           description: Reason for a rejection.
-          enum:
-          - not_proven
-          - unreadable
-          - other_holder
-          - unit_unknown
-          - repeated
-          - nothing_to_change
         second_review:
-          type: string
+          $ref: "#/components/schemas/LateOwnerState"
           description: Whether the claimant may vote in a running poll that was announced before the claim.
-          enum:
-          - waiting
-          - approved
-          - declined
         state:
-          type: string
-          enum:
-          - open
-          - confirmed
-          - rejected
-          - withdrawn
+          $ref: "#/components/schemas/ClaimStatus"
         unit:
           $ref: "#/components/schemas/Unit"
+    ClaimStatus:
+      type: string
+      enum:
+      - open
+      - confirmed
+      - rejected
+      - withdrawn
     Claimant:
       type: object
       description: A claimant's personal data.
@@ -39179,8 +37855,7 @@ components:
           type: boolean
           description: Whether you may confirm the time.
         now:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         passes_deadline:
           type: boolean
           description: Whether confirming the time would end a vote, an objection period or a consultation.
@@ -39192,18 +37867,12 @@ components:
       required:
       - challenge
       - expires_at
-      - again_at
       properties:
-        again_at:
-          type: string
-          format: date-time
-          description: The earliest time at which the code can be resent. It can be resent only once.
         challenge:
           type: string
           description: Identifies this request. Send it back together with the code.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         sms_unavailable:
           $ref: "#/components/schemas/SmsUnavailable"
     CollectedSignature:
@@ -39270,8 +37939,9 @@ components:
           items:
             $ref: "#/components/schemas/CandidateRanked"
           description: |-
-            Candidates with enough votes no matter how ties are resolved, ordered by rank. They are
-            listed even if nobody takes a seat, so read `winners` in the result's `items` instead.
+            Candidates with enough votes no matter how ties are resolved, ordered by rank. Empty if
+            the item was annulled or no committee was formed. `winners` in the result's `items` also has
+            those who won a seat by lot.
         least:
           type: integer
           format: int64
@@ -39395,6 +38065,17 @@ components:
             format: int64
             description: The current version. It is the same as the `ETag`.
       description: A meeting of the owners' committee.
+    CommitteeOffice:
+      type: string
+      enum:
+      - director
+      - deputy
+      - member
+    CommitteeProblem:
+      type: string
+      enum:
+      - out_of_office
+      - too_few_members
     CommitteeRead:
       type: object
       description: |-
@@ -39435,13 +38116,7 @@ components:
         took_part:
           $ref: "#/components/schemas/Votes"
         verdict:
-          type: string
-          enum:
-          - too_few_took_part
-          - too_few_elected
-          - tied
-          - seats_empty
-          - complete
+          $ref: "#/components/schemas/CommitteeVerdict"
     CommitteeReadings:
       type: object
       description: The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
@@ -39453,6 +38128,19 @@ components:
           $ref: "#/components/schemas/CommitteeRead"
         otherwise:
           $ref: "#/components/schemas/CommitteeRead"
+    CommitteeVerdict:
+      type: string
+      enum:
+      - too_few_took_part
+      - too_few_elected
+      - tied
+      - seats_empty
+      - complete
+    CommitteeVote:
+      type: string
+      enum:
+      - up_to_seats
+      - each
     CommonAnswer:
       type: object
       description: One answer to several objections.
@@ -39465,8 +38153,6 @@ components:
           description: |-
             The answer. Its `disputed` field applies to each objection that was submitted after the
             announcement.
-        awaiting:
-          $ref: "#/components/schemas/IgnoredField"
         numbers:
           type: array
           items:
@@ -39490,8 +38176,7 @@ components:
         address:
           type: string
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         group_formed_on:
           type: string
           format: date
@@ -39513,18 +38198,10 @@ components:
           type: string
           description: IANA name of the time zone.
         unsupported_place:
-          type: string
+          $ref: "#/components/schemas/UnsupportedPlace"
           description: The community's place, if Yepiao has no rule set for it.
-          enum:
-          - guangzhou
-          - hangzhou
-          - nanjing
-          - shenzhen
-          - sichuan
-          - wuhan
         wipe_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the rehearsal will be deleted.
     CommunityWork:
       type: object
@@ -39578,33 +38255,29 @@ components:
           type: string
           description: If this community is a rehearsal, the real community that it belongs to.
         rehearsal_until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: If this is a rehearsal, the time when it is deleted.
         roles:
           type: array
           items:
-            type: string
-            enum:
-            - chair
-            - member
-            - supervisor
-            - teller
-            - canvasser
-            - auditor
+            $ref: "#/components/schemas/Role"
           description: The caller's roles in the community. Empty if the caller is only an operator.
         seat:
-          type: string
+          $ref: "#/components/schemas/CommitteeOffice"
           description: The caller's own office on the committee. Missing if they have no seat.
-          enum:
-          - director
-          - deputy
-          - member
         tasks:
           type: array
           items:
             $ref: "#/components/schemas/Task"
           description: Tasks that do not belong to a poll.
+    CompanyDecision:
+      type: string
+      enum:
+      - plan
+      - dismissal
+      - renewal
+      - hire
+      - other
     Confirmation:
       type: object
       description: A request to confirm a claim. It also says how the roll changes.
@@ -39697,17 +38370,20 @@ components:
           - string
           - "null"
           description: The phone number. Missing if the person did not provide one.
-    CountByLink:
-      type: object
-      description: A trustee's link.
-      required:
-      - secret
-      properties:
-        secret:
-          type: string
-          description: The part of the link after `#`.
-          maxLength: 100
-      additionalProperties: false
+    Convener:
+      type: string
+      enum:
+      - preparatory_group
+      - owners_committee
+      - renewal_group
+      - management_board
+      - residents_committee
+      - street_office
+    CountMethod:
+      type: string
+      enum:
+      - independent
+      - read_aloud
     CountOfTrustee:
       type: object
       description: The count as a trustee sees it.
@@ -39781,6 +38457,11 @@ components:
       - opening
       - counted
       - cancelled
+    CountStep:
+      type: string
+      enum:
+      - entered
+      - uploaded
     Counted:
       type: object
       description: A number of people and the total area that they own, in 0.01 m².
@@ -39806,8 +38487,7 @@ components:
       - shared
       properties:
         entries_until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             The deadline for entering envelopes from ballot boxes. Present only while the count waits
             for these envelopes.
@@ -39836,13 +38516,18 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         on_paper:
           type: boolean
         tracker:
           type: string
           description: The tracker (查票码) of an electronic ballot. Missing for a paper ballot.
+    Coverage:
+      type: string
+      enum:
+      - unknown
+      - partial
+      - complete
     CreatedOwnRequest:
       type: object
       description: A request that was recorded.
@@ -39883,6 +38568,11 @@ components:
           description: |-
             The receiver checks signatures with this secret, which begins with `whsec_`. It cannot be
             shown again.
+    CredentialMaker:
+      type: string
+      enum:
+      - authority
+      - service
     DataRetention:
       type: object
       description: How long a community's personal data is kept, and what will be erased next.
@@ -39908,6 +38598,9 @@ components:
           items:
             $ref: "#/components/schemas/UpcomingErasure"
           description: The erasures that are due within 30 days, earliest first.
+    DateTime:
+      type: string
+      format: date-time
     Days:
       type: object
       description: A range of days in local time, including the first and the last day.
@@ -39938,21 +38631,14 @@ components:
           type: boolean
           description: Present and true if this was recorded after the result was filed, so it can be deleted.
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         before_count:
           type: boolean
           description: |-
             Present and true if this is a submission or an acceptance dated before the day of the count.
             Such an entry does not satisfy any deadline.
         event:
-          type: string
-          enum:
-          - asked
-          - handed_in
-          - returned
-          - accepted
-          - refused
+          $ref: "#/components/schemas/OfficeEvent"
         id:
           type: string
         office:
@@ -39986,14 +38672,9 @@ components:
       - at
       properties:
         action:
-          type: string
-          enum:
-          - fix
-          - leave_out
-          - confirm
+          $ref: "#/components/schemas/ImportActionKind"
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         by:
           type: string
           description: The account that made the decision.
@@ -40038,33 +38719,24 @@ components:
           type: boolean
           description: Whether the delivered slip is the voter's currently valid one.
         handed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         handed_by:
           type: string
           description: The account that delivered the slip.
         how:
-          type: string
-          enum:
-          - in_person
-          - household
-          - letterbox
-          - post
+          $ref: "#/components/schemas/HandedHow"
         id:
           type: string
         recorded_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         recorded_by:
           type: string
           description: The account that recorded the delivery.
         taken_back:
-          type: string
-          enum:
-          - came_back
-          - other_slip
-          - other_person
-          - other
+          $ref: "#/components/schemas/WhyTakenBack"
+          description: |-
+            Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it
+            is correct.
     DeliveryMistake:
       type: object
       description: A correction of a delivery record.
@@ -40099,8 +38771,7 @@ components:
           $ref: "#/components/schemas/Address"
           description: The same flat as `room`, as a structured address.
         handed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         handed_by:
           type: string
           description: The account that delivered the slip.
@@ -40146,17 +38817,7 @@ components:
         address:
           $ref: "#/components/schemas/Address"
         because:
-          type: string
-          enum:
-          - unsigned
-          - not_the_voter
-          - torn
-          - spoiled
-          - other
-          - late
-          - replaced
-          - voted_electronically
-          - voted_on_paper
+          $ref: "#/components/schemas/InvalidReason"
         by:
           type: array
           items:
@@ -40193,8 +38854,7 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the duty was marked as done.
         kind:
           type: string
@@ -40249,14 +38909,8 @@ components:
         stair:
           type: string
         state:
-          type: string
+          $ref: "#/components/schemas/SlipDeliveryState"
           description: The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
-          enum:
-          - handed_over
-          - sent
-          - not_sent
-          - waiting
-          - void
         visits:
           type: array
           items:
@@ -40277,8 +38931,7 @@ components:
             $ref: "#/components/schemas/Door"
           description: The households, in the order of the roll.
         now:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The server time, which a phone uses to correct its own clock.
         paper_only:
           type: boolean
@@ -40317,18 +38970,10 @@ components:
           type: boolean
           description: Whether the owner is away and expects a call instead of a visit.
         due:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The time by which the owner was promised a visit or a call.
         state:
-          type: string
-          enum:
-          - waiting
-          - ready
-          - delivered
-          - sent
-          - closed
-          - expired
+          $ref: "#/components/schemas/RequestState"
         wants:
           $ref: "#/components/schemas/VoterWants"
     DoubleEnvelope:
@@ -40345,8 +38990,7 @@ components:
           type: boolean
           description: Whether this is the envelope that currently counts.
         issued_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         issued_by:
           type: string
           description: The name of the teller who issued the ballot.
@@ -40397,11 +39041,8 @@ components:
       - doubt
       properties:
         doubt:
-          type: string
+          $ref: "#/components/schemas/RollDoubt"
           description: Whether the candidate is missing from the roll or is nominated twice.
-          enum:
-          - not_on_roll
-          - duplicate
         name:
           type: string
           description: The candidate's name.
@@ -40435,21 +39076,11 @@ components:
           description: The candidate's position in the published order, starting at 0.
           minimum: 0
         removal:
-          type: string
+          $ref: "#/components/schemas/RemovalCause"
           description: Why the chair removed the nominee. Missing unless they were removed.
-          enum:
-          - died
-          - not_on_roll
-          - duplicate
         standing:
-          type: string
+          $ref: "#/components/schemas/NominationStatus"
           description: Either `withdrawn` or `rejected`.
-          enum:
-          - awaits_consent
-          - in_review
-          - accepted
-          - rejected
-          - withdrawn
     DroppedPlace:
       type: object
       description: A place where a frozen notice no longer has to be posted.
@@ -40459,8 +39090,7 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         place:
           type: string
         reason:
@@ -40474,17 +39104,11 @@ components:
       - at
       properties:
         action:
-          type: string
-          enum:
-          - open
-          - close
-          - final
+          $ref: "#/components/schemas/TimerAction"
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         done_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         refused:
           type: string
           description: The error code, if the step failed at its scheduled time.
@@ -40500,6 +39124,43 @@ components:
         day:
           type: string
           format: date
+    Duty:
+      type: string
+      enum:
+      - post_result
+      - file_result
+      - report_decision
+      - first_meeting
+      - hand_over
+      - return_papers
+      - fill_seat
+      - file_change
+      - elect_anew
+      - begin_renewal
+      - post_agenda
+      - tell_residents
+      - post_resolutions
+      - regular_meeting
+      - demanded_meeting
+      - vote_on_contract
+      - form_group
+      - answer_petition
+      - post_accounts
+      - answer_issue
+      - enter_offices
+      - sign_contract
+      - change_company_account
+      - notify_company
+      - choose_company
+      - post_rules
+      - post_settlement
+      - follow_decision
+    DutyMeasure:
+      type: string
+      enum:
+      - people
+      - both
+      - either
     EarlierState:
       type: string
       description: The states to which a poll can return.
@@ -40570,8 +39231,7 @@ components:
       - ends
       properties:
         ends:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
     EndedSignIn:
       type: object
       description: A remembered owner who must sign in with a new code.
@@ -40582,8 +39242,7 @@ components:
       - reason
       properties:
         changed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the number was last changed. Present only if `reason` is `number_changed`.
         check:
           $ref: "#/components/schemas/AdvanceCheck"
@@ -40628,6 +39287,16 @@ components:
         is_new:
           type: boolean
           description: False if the owner had signed already.
+    Enterer:
+      type: string
+      enum:
+      - chair
+      - member
+      - supervisor
+      - operator
+      - staff
+      - director
+      - committee_member
     EnvelopeChoice:
       type: object
       description: A choice of envelope that is waiting for a second person.
@@ -40644,47 +39313,13 @@ components:
           description: Whether the caller chose it.
         serial:
           type: string
-    EnvelopeEntered:
-      oneOf:
-      - type: object
-        description: A second teller has to enter the envelope.
-        required:
-        - state
-        properties:
-          state:
-            type: string
-            enum:
-            - waiting
-      - type: object
-        description: |-
-          Another teller has entered different data. The teller who made the mistake has to enter the
-          envelope again.
-        required:
-        - state
-        properties:
-          state:
-            type: string
-            enum:
-            - differing
-      - type: object
-        description: Two tellers have entered the same data.
-        required:
-        - received
-        - state
-        properties:
-          received:
-            $ref: "#/components/schemas/PaperReceived"
-          state:
-            type: string
-            enum:
-            - decided
-      description: The result of entering an envelope.
     EnvelopeReview:
       type: object
       description: The envelopes that need a second look.
       required:
       - rejected
       - doubles
+      - pending
       properties:
         disputed:
           type: array
@@ -40694,6 +39329,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DoubleReturn"
+        pending:
+          type: array
+          items:
+            $ref: "#/components/schemas/FoundEnvelope"
+          description: |-
+            The envelopes that were scanned after their box had reached its number. The opening waits
+            until they are recorded, or until two people confirm the same number again.
         rejected:
           type: array
           items:
@@ -40710,22 +39352,6 @@ components:
       - torn
       - spoiled
       - other
-    EnvelopeWaiting:
-      type: object
-      description: An envelope that still needs matching entries from two tellers.
-      required:
-      - serial
-      - tellers
-      properties:
-        serial:
-          type: string
-        tellers:
-          type: array
-          items:
-            type: string
-          description: |-
-            The tellers who have entered this envelope. If more than one is listed, their entries do not
-            match.
     ErasureHold:
       type: object
       description: "A legal hold: nothing is erased while a dispute is open."
@@ -40742,8 +39368,16 @@ components:
         reason:
           type: string
         since:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
+    ErasureKind:
+      type: string
+      enum:
+      - poll
+      - list
+      - roll
+      - import
+      - claim
+      - issue
     EstateFlats:
       type: object
       description: Addresses on the newest roll, without any information about the owners.
@@ -40770,8 +39404,7 @@ components:
       - state
       properties:
         closes:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When voting ends. Missing until the date is announced.
         decided_nothing:
           type: boolean
@@ -40792,8 +39425,7 @@ components:
             Whether the voting period passed without the poll being opened. The state stays `announced`
             until the poll is cancelled.
         opens:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When voting begins. Missing until the date is announced.
         start_delayed:
           type: boolean
@@ -40801,20 +39433,7 @@ components:
             Whether voting did not begin at the announced time, or will not begin automatically because
             the notice was posted late.
         state:
-          type: string
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
+          $ref: "#/components/schemas/Phase"
         title:
           type: string
           description: The poll's title. If only some buildings or stairwells vote, their names follow.
@@ -40863,17 +39482,8 @@ components:
           type: string
           description: The name of the related poll, meeting or period, in Chinese.
         area:
-          type: string
-          enum:
-          - poll
-          - list
-          - term
-          - meeting
-          - board
-          - issue
-          - petition
-          - roll
-          - estate
+          $ref: "#/components/schemas/TaskArea"
+          description: The task's category. More categories may be added later.
         button:
           $ref: "#/components/schemas/Words"
           description: The label of the task's button.
@@ -40930,85 +39540,31 @@ components:
         roles:
           type: array
           items:
-            type: string
-            enum:
-            - chair
-            - member
-            - supervisor
-            - teller
-            - canvasser
-            - auditor
+            $ref: "#/components/schemas/Role"
           description: The roles that may perform the task.
         screen:
           type: string
           description: The path of the task's screen in the staff console, relative to the community or to `poll`.
         step:
-          type: string
+          $ref: "#/components/schemas/StepAction"
           description: The poll step that completes the task.
-          enum:
-          - publish_roll
-          - open_nomination
-          - publish_candidates
-          - announce
-          - open
-          - extend
-          - close
-          - count
-          - publish_result
-          - make_final
-          - file
-          - go_back
-          - cancel
-          - excuse_notice
         subject:
           type: string
           description: |-
             Distinguishes tasks of the same kind. This is a duty's subject, a notice's kind or a
             member's id.
         tickable_duty:
-          type: string
+          $ref: "#/components/schemas/Duty"
           description: |-
             The duty that the caller can mark as done, identified together with `subject`. Missing if
             the task cannot be marked as done manually.
-          enum:
-          - post_result
-          - file_result
-          - report_decision
-          - first_meeting
-          - hand_over
-          - return_papers
-          - fill_seat
-          - file_change
-          - elect_anew
-          - begin_renewal
-          - post_agenda
-          - tell_residents
-          - post_resolutions
-          - regular_meeting
-          - demanded_meeting
-          - vote_on_contract
-          - form_group
-          - answer_petition
-          - post_accounts
-          - answer_issue
-          - enter_offices
-          - sign_contract
-          - change_company_account
-          - notify_company
-          - choose_company
-          - post_rules
-          - post_settlement
-          - follow_decision
         title:
           $ref: "#/components/schemas/Words"
         urgency:
-          type: string
-          enum:
-          - blocking
-          - overdue
-          - soon
-          - normal
-          - optional
+          $ref: "#/components/schemas/TaskUrgency"
+          description: |-
+            `blocking`: the task is holding up voting or counting, or will within a week. `optional`:
+            the task is only a suggestion or a notification.
         when:
           $ref: "#/components/schemas/Words"
           description: A short description of when the task is due or how long it has been pending.
@@ -41064,6 +39620,25 @@ components:
         voting_years:
           $ref: "#/components/schemas/VotingYears"
           description: Missing unless the caller may begin a poll.
+    EventType:
+      type: string
+      enum:
+      - roll.changed
+      - registration.submitted
+      - registration.decided
+      - nomination.submitted
+      - nomination.accepted
+      - candidates.published
+      - poll.changed
+      - poll.announced
+      - poll.opened
+      - poll.quorum_reached
+      - poll.closed
+      - poll.cancelled
+      - result.published
+      - result.corrected
+      - result.final
+      - feed.restored
     ExpectedVoter:
       type: object
       description: The details that a witness compares with the voter's identity document.
@@ -41143,28 +39718,10 @@ components:
           type: string
           description: Never used again, even after a restore. A webhook sends it as `webhook-id`.
         timestamp:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When it happened, by the service's clock. Do not sort events by it.
         type:
-          type: string
-          enum:
-          - roll.changed
-          - registration.submitted
-          - registration.decided
-          - nomination.submitted
-          - nomination.accepted
-          - candidates.published
-          - poll.changed
-          - poll.announced
-          - poll.opened
-          - poll.quorum_reached
-          - poll.closed
-          - poll.cancelled
-          - result.published
-          - result.corrected
-          - result.final
-          - feed.restored
+          $ref: "#/components/schemas/EventType"
     FeedEventData:
       type: object
       description: The ids of what an event is about. Which of them are present depends on the event's type.
@@ -41228,6 +39785,7 @@ components:
       - gaps
       - warnings
       - minutes
+      - minutes_version
       - dealings
       - answer_files
       - lacks_box_photos
@@ -41258,6 +39816,10 @@ components:
             `gaps`. The preparatory group may upload one.
         minutes:
           $ref: "#/components/schemas/Minutes"
+        minutes_version:
+          type: integer
+          format: int64
+          description: The version of `minutes`. Put it in quotation marks when you send it in `If-Match`.
         warnings:
           type: array
           items:
@@ -41291,6 +39853,28 @@ components:
           minimum: 0
         zh:
           type: string
+    FindingLevel:
+      type: string
+      enum:
+      - good
+      - note
+      - bad
+    FindingTopic:
+      type: string
+      enum:
+      - secrets
+      - messages
+      - real_names
+      - site
+      - proxy
+      - certificate
+      - disk
+      - backup
+      - database
+      - audit_log
+      - clock
+      - holidays
+      - alerts
     FlatCard:
       type: object
       description: A flat, its voting weight, and its owner's status in ongoing polls.
@@ -41320,12 +39904,12 @@ components:
       description: A flat and its owners. Omitted fields stay as they are.
       properties:
         area_basis:
-          type:
-          - string
-          - "null"
-          description: |-
-            The source of the area: `register`, `survey` or `contract`. The default for a new flat is
-            `contract`.
+          oneOf:
+          - $ref: "#/components/schemas/AreaBasis"
+            description: |-
+              The source of the area: `register`, `survey` or `contract`. The default for a new flat is
+              `contract`.
+          - type: "null"
         area_centi_m2:
           type:
           - integer
@@ -41360,13 +39944,8 @@ components:
           $ref: "#/components/schemas/IgnoredField"
         use:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/UnitUse"
             description: The default for a new flat is `residential`.
-            enum:
-            - residential
-            - shop
-            - parking
-            - storage
           - type: "null"
       additionalProperties: false
     FlatOwner:
@@ -41410,6 +39989,14 @@ components:
           maxLength: 200
           minLength: 1
       additionalProperties: false
+    FormState:
+      type: string
+      enum:
+      - ready
+      - bulk
+      - unmatched
+      - duplicate
+      - dismissed
     FormTold:
       type: object
       description: The nomination form as submitted.
@@ -41450,7 +40037,7 @@ components:
         resume:
           type: string
         sex:
-          type: string
+          $ref: "#/components/schemas/Sex"
         statements:
           $ref: "#/components/schemas/StatementAnswers"
         unit:
@@ -41466,12 +40053,8 @@ components:
         address:
           $ref: "#/components/schemas/Address"
         fate:
-          type: string
+          $ref: "#/components/schemas/PaperStatus"
           description: Missing if the envelope has not been recorded.
-          enum:
-          - valid
-          - void
-          - duplicate
         serial:
           type: string
     HandOutFlat:
@@ -41504,8 +40087,7 @@ components:
       - photos
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         by:
           type: string
           description: The name of the person who confirmed the list.
@@ -41602,8 +40184,7 @@ components:
         - version
         properties:
           added_at:
-            type: string
-            format: date-time
+            $ref: "#/components/schemas/DateTime"
             description: When the reporter last added to the text, if they did.
           name:
             type: string
@@ -41630,8 +40211,7 @@ components:
                 - version
                 properties:
                   added_at:
-                    type: string
-                    format: date-time
+                    $ref: "#/components/schemas/DateTime"
                     description: When the reporter last added to the text, if they did.
                   name:
                     type: string
@@ -41666,17 +40246,10 @@ components:
         contact:
           $ref: "#/components/schemas/PollContact"
         convener:
-          type: string
+          $ref: "#/components/schemas/Convener"
           description: |-
             The suggested convener. This is the owners' committee while it is in office, the residents'
             committee once that term has ended, and otherwise the earlier poll's convener.
-          enum:
-          - preparatory_group
-          - owners_committee
-          - renewal_group
-          - management_board
-          - residents_committee
-          - street_office
         erased:
           type: boolean
           description: |-
@@ -41736,14 +40309,7 @@ components:
         name:
           type: string
         role:
-          type: string
-          enum:
-          - chair
-          - member
-          - supervisor
-          - teller
-          - canvasser
-          - auditor
+          $ref: "#/components/schemas/Role"
     HandoverTrustees:
       type: object
       description: The trustees of the earlier poll.
@@ -41785,14 +40351,7 @@ components:
           type: string
           description: The community's id.
         role:
-          type: string
-          enum:
-          - chair
-          - member
-          - supervisor
-          - teller
-          - canvasser
-          - auditor
+          $ref: "#/components/schemas/Role"
     HeldReceipt:
       type: object
       description: A receipt that will be recorded when the log is resumed.
@@ -41804,6 +40363,19 @@ components:
           description: |-
             Whether this voter has another valid ballot, online or on paper. If not, the voter has to
             vote again.
+    HeldReply:
+      type: object
+      description: A reply from the property company that staff have not approved yet.
+      required:
+      - reply
+      - text
+      properties:
+        reply:
+          type: integer
+          format: int64
+          description: Its position among the issue's replies, from 1.
+        text:
+          type: string
     HolidayDays:
       type: object
       description: A holiday of up to 14 consecutive days. The New Year holiday may begin in December.
@@ -41884,12 +40456,7 @@ components:
         id:
           type: string
         purpose:
-          type: string
-          enum:
-          - opinion
-          - comments
-          - petition
-          - signed_vote
+          $ref: "#/components/schemas/ListPurpose"
         response:
           $ref: "#/components/schemas/HomeResponse"
         shared:
@@ -41918,8 +40485,7 @@ components:
           description: How many of these comments have an answer.
           minimum: 0
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         chosen:
           type: array
           items:
@@ -41962,12 +40528,7 @@ components:
             type: string
           description: The masked names of the other right holders.
         purpose:
-          type: string
-          enum:
-          - residential
-          - shop
-          - parking
-          - storage
+          $ref: "#/components/schemas/UnitUse"
     Hung:
       type: object
       description: Where a frozen notice has been posted so far.
@@ -41986,15 +40547,32 @@ components:
             type: string
           description: The places for which no photo of the posted notice has been uploaded.
         since:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             The time from which the notice has been on display at all required locations. Omitted if it
             is missing from any of them.
+    Identification:
+      type: string
+      enum:
+      - sms
+      - witness
+      - official
+      - digits
+    IdentityKind:
+      type: string
+      enum:
+      - person
+      - organisation
     IgnoredField:
       description: |-
-        A read-only field of the corresponding response. Any value is accepted and ignored, so that
-        clients can send back an object exactly as they received it.
+        A read-only field of a flat. Any value is accepted and ignored, so that a program can fetch a
+        flat, change it and send it back.
+    ImportActionKind:
+      type: string
+      enum:
+      - fix
+      - leave_out
+      - confirm
     ImportCause:
       type: object
       description: One problem of an import and the rows that have it. A row may have several problems.
@@ -42028,7 +40606,7 @@ components:
           minimum: 0
         topic:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/ImportTopic"
             description: |-
               Distinguishes problems that have the same code.
 
@@ -42037,15 +40615,7 @@ components:
               - `one_number`: several owners share one ID number.
               - `number_twice`: one ID number appears with different names.
               - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
-                picture. These occur only if the file was uploaded with `ask_doubts`.
-            enum:
-            - outdated
-            - odd_place
-            - one_number
-            - number_twice
-            - name_comma
-            - name_lines
-            - name_picture
+                picture.
           - type: "null"
         word:
           type: string
@@ -42124,7 +40694,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/ImportWarning"
-            description: The units that keep their current owners despite the file. Missing if there are none.
+            description: The units for which part of the file would be ignored. Missing if there are none.
       description: What an import would change, compared with the newest version of the roll.
     ImportColumns:
       type: object
@@ -42322,13 +40892,31 @@ components:
               description: The unit's address, if it is known.
             - type: "null"
       description: A row with its problems.
+    ImportStatus:
+      type: string
+      enum:
+      - open
+      - taken
+      - discarded
+    ImportTopic:
+      type: string
+      enum:
+      - outdated
+      - odd_place
+      - one_number
+      - number_twice
+      - name_comma
+      - name_lines
+      - name_picture
     ImportWarning:
       type: object
       description: |-
-        A unit for which the file is ignored, because it predates a confirmed claim or a correction. If
-        the file is right, reject the claim with `undo`, or correct the unit again.
+        A unit for which part of the file is ignored, because it predates a confirmed claim, a correction
+        or a death. If the file is right, reject the claim with `undo`. If there is no claim, send the
+        unit in `overwrite` when you take the import.
       required:
       - code
+      - unit
       - zh
       - en
       properties:
@@ -42342,6 +40930,8 @@ components:
         en:
           type: string
           description: The warning in English.
+        unit:
+          $ref: "#/components/schemas/Address"
         zh:
           type: string
           description: The warning in Chinese.
@@ -42379,6 +40969,36 @@ components:
           - "null"
           description: Revokes all earlier passes and cookies for this number, for example after losing a phone.
       additionalProperties: false
+    InvalidReason:
+      type: string
+      enum:
+      - unsigned
+      - not_the_voter
+      - torn
+      - spoiled
+      - other
+      - late
+      - replaced
+      - voted_electronically
+      - voted_on_paper
+    InvitationState:
+      type: string
+      enum:
+      - open
+      - used
+      - withdrawn
+      - expired
+    InvitedRole:
+      type: string
+      enum:
+      - chair
+      - member
+      - supervisor
+      - teller
+      - canvasser
+      - auditor
+      - property_company
+      - operator
     IssueAssignment:
       type: object
       description: The summary, responsible party and deadline of an issue. All three are published.
@@ -42386,8 +41006,6 @@ components:
       - summary
       - party
       properties:
-        added_at:
-          $ref: "#/components/schemas/IgnoredField"
         due:
           type:
           - string
@@ -42396,8 +41014,6 @@ components:
           description: |-
             The deadline for the answer. Omit it to keep the current deadline, which is initially
             calculated from the local rules. That first deadline stays public.
-        first_due:
-          $ref: "#/components/schemas/IgnoredField"
         party:
           type: string
           description: |-
@@ -42405,18 +41021,12 @@ components:
             `owners_committee` (业委会) or `property_company` (物业). An objection to a list cannot be
             assigned to the property company.
           example: property_company
-        past_first_due:
-          $ref: "#/components/schemas/IgnoredField"
         summary:
           type: string
           description: A summary without names.
           example: 8 栋屋顶漏水
           maxLength: 200
           minLength: 1
-        summary_replaced:
-          $ref: "#/components/schemas/IgnoredField"
-        withdrawn_at:
-          $ref: "#/components/schemas/IgnoredField"
       additionalProperties: false
     IssueBody:
       type: object
@@ -42451,8 +41061,6 @@ components:
           items:
             type: string
           description: Which of `name`, `room` and `contact` the property company may see. By default none.
-        signed_in:
-          $ref: "#/components/schemas/IgnoredField"
         text:
           type: string
           description: |-
@@ -42474,6 +41082,7 @@ components:
       - signed_in
       - shares
       - photos
+      - held_replies
       properties:
         contact:
           type: string
@@ -42482,6 +41091,11 @@ components:
           description: |-
             The deadline that applies if the issue disputes information which the property company has
             disclosed. Missing unless local law sets such a deadline.
+        held_replies:
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldReply"
+          description: The replies that await approval.
         name:
           type: string
         photos:
@@ -42494,11 +41108,7 @@ components:
         shares:
           type: array
           items:
-            type: string
-            enum:
-            - name
-            - room
-            - contact
+            $ref: "#/components/schemas/ReporterDetail"
           description: The details that the reporter agreed to share with the property company.
         signed_in:
           type: boolean
@@ -42547,19 +41157,17 @@ components:
         id:
           type: string
         kind:
-          type: string
-          enum:
-          - meeting
-          - list
-          - poll
+          $ref: "#/components/schemas/LinkKind"
         stage:
-          type: string
+          $ref: "#/components/schemas/LinkStage"
           description: The stage of the linked item. In the stage `preparing`, only staff can see the item.
-          enum:
-          - preparing
-          - running
-          - ended
-          - cancelled
+    IssueParty:
+      type: string
+      enum:
+      - party_branch
+      - residents_committee
+      - owners_committee
+      - property_company
     IssueReply:
       type: object
       description: A public progress report or the final answer.
@@ -42570,39 +41178,34 @@ components:
       - closes
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the reply was recorded.
+        awaits_approval:
+          type: boolean
+          description: Present and true until staff approve this reply from the property company, or take it down.
         closes:
           type: boolean
           description: Whether this reply closed the issue.
         party:
-          type: string
-          enum:
-          - party_branch
-          - residents_committee
-          - owners_committee
-          - property_company
+          $ref: "#/components/schemas/IssueParty"
         relayed:
           type: boolean
           description: Whether staff entered the reply on behalf of another party (代录).
         relayed_by:
-          type: string
+          $ref: "#/components/schemas/Enterer"
           description: The role that entered a relayed reply.
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
         taken_down:
           $ref: "#/components/schemas/TakeDownMark"
           description: Says who took the text down, and when.
         text:
           type: string
-          description: Missing if staff took the text down.
+          description: Missing if staff took the text down, or have not approved it.
+    IssueState:
+      type: string
+      enum:
+      - new
+      - open
+      - closed
     ItemDecided:
       oneOf:
       - $ref: "#/components/schemas/TaggedCommitteeDecided"
@@ -42616,27 +41219,30 @@ components:
         subject are ignored.
       properties:
         company_decision:
-          type: string
+          $ref: "#/components/schemas/CompanyDecision"
           description: |-
             For `property_company`: what is decided if the item passes, which determines the committee's
             duties. `plan` settles only how a company will be chosen. The default is `hire` for a
-            choice, and is guessed from the title for a matter.
-          enum:
-          - plan
-          - dismissal
-          - renewal
-          - hire
-          - other
+            choice. For a matter it is `other`, which leaves the follow-up to the committee.
         share_basis:
-          type: string
+          $ref: "#/components/schemas/ShareBasis"
           description: |-
             For `use_of_fund`, `raising_of_fund` and `rebuilding`: how the cost is divided. `agreement`
-            requires an attachment, and no shares are calculated. The default is `area`, unless the
-            title of one of the item's attachments contains 约定分摊.
-          enum:
-          - area
-          - agreement
+            requires an attachment, and no shares are calculated. This field is required if the item has
+            attachments, and is `area` by default otherwise.
       additionalProperties: false
+    ItemSubject:
+      type: string
+      enum:
+      - rules_of_procedure
+      - management_rules
+      - committee
+      - property_company
+      - use_of_fund
+      - raising_of_fund
+      - rebuilding
+      - common_parts
+      - other_major
     ItemTurnout:
       type: object
       description: "The ballot counts for a question: electronic, paper, and both together."
@@ -42706,19 +41312,21 @@ components:
           format: int64
           description: Size in bytes.
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         digest:
           type: string
           description: SHA-256 of the stored file.
         id:
           type: string
         media:
-          type: string
+          $ref: "#/components/schemas/StoredMediaType"
           description: "`image/jpeg` or `application/pdf`."
-          enum:
-          - image/jpeg
-          - application/pdf
+    KeyHolders:
+      type: string
+      enum:
+      - team
+      - chair
+      - others
     Keys:
       type: object
       description: A set of public keys (RFC 7517).
@@ -42746,6 +41354,11 @@ components:
         entry:
           type: string
           description: The id of the board entry that published these accounts.
+        mismatched_entry:
+          type: string
+          description: |-
+            The id of the earliest entry whose opening balance differs from the previous period's
+            closing balance. Until it is corrected, the balances in `accounts` may be wrong.
         period:
           $ref: "#/components/schemas/BoardPeriod"
     LateOwner:
@@ -42757,8 +41370,7 @@ components:
       - approved_at
       properties:
         approved_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the second staff member gave their approval.
         checked_by:
           type: array
@@ -42773,6 +41385,12 @@ components:
         unit:
           $ref: "#/components/schemas/Address"
           description: The flat.
+    LateOwnerState:
+      type: string
+      enum:
+      - waiting
+      - approved
+      - declined
     LateShown:
       type: object
       description: A missed deadline.
@@ -42782,21 +41400,11 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         due:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         period:
-          type: string
-          enum:
-          - roll
-          - candidates
-          - notice
-          - vote_window
-          - result_publish
-          - result_comment
-          - filing
+          $ref: "#/components/schemas/LegalPeriod"
     LatestIssueReply:
       type: object
       description: The latest reply to an issue.
@@ -42806,17 +41414,22 @@ components:
       - text
       properties:
         party:
-          type: string
-          enum:
-          - party_branch
-          - residents_committee
-          - owners_committee
-          - property_company
+          $ref: "#/components/schemas/IssueParty"
         relayed:
           type: boolean
           description: Whether staff entered it on the party's behalf (代录).
         text:
           type: string
+    LegalPeriod:
+      type: string
+      enum:
+      - roll
+      - candidates
+      - notice
+      - vote_window
+      - result_publish
+      - result_comment
+      - filing
     Level:
       type: string
       description: A second factor that the voter types.
@@ -42846,14 +41459,26 @@ components:
           description: The community's id, if the limit applies to only one community.
           maxLength: 100
         limit:
-          type: string
+          $ref: "#/components/schemas/LimitName"
           description: The limit to set. `sms_per_estate` and `estate_mib` can be set for an individual community.
-          enum:
-          - sms_per_day
-          - sms_per_estate
-          - estate_mib
-          - database_mib
       additionalProperties: false
+    LimitName:
+      type: string
+      enum:
+      - sms_per_day
+      - sms_per_estate
+      - estate_mib
+      - database_mib
+    LineMark:
+      type: string
+      enum:
+      - changed_number
+      - kept_over_changed_number
+      - replaces_own_line
+      - replaces_entered_line
+      - entered_late
+      - entered_again
+      - remembered
     Link:
       type: object
       description: A one-time link. It cannot be shown again.
@@ -42863,14 +41488,19 @@ components:
       - expires_at
       properties:
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         id:
           type: string
           description: The invitation's id.
         link:
           type: string
           description: The link. Send it to the person privately, so that nobody else can read it.
+    LinkKind:
+      type: string
+      enum:
+      - meeting
+      - list
+      - poll
     LinkLookedAt:
       type: object
       description: The details of a one-time link.
@@ -42883,8 +41513,7 @@ components:
           type: string
           description: The community in which the link grants the role.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         has_committee:
           type: boolean
           description: |-
@@ -42912,25 +41541,25 @@ components:
           type: string
           description: The subdistrict office or district whose staff the link's holder joins.
         role:
-          type: string
+          $ref: "#/components/schemas/InvitedRole"
           description: The role that the link grants. Missing if the link resets a password.
-          enum:
-          - chair
-          - member
-          - supervisor
-          - teller
-          - canvasser
-          - auditor
-          - property_company
-          - operator
         state:
-          type: string
+          $ref: "#/components/schemas/LinkState"
           description: The state of the link. The link can be used only if this is `good`.
-          enum:
-          - good
-          - used
-          - withdrawn
-          - expired
+    LinkStage:
+      type: string
+      enum:
+      - preparing
+      - running
+      - ended
+      - cancelled
+    LinkState:
+      type: string
+      enum:
+      - good
+      - used
+      - withdrawn
+      - expired
     ListCancellation:
       type: object
       description: A request to cancel a list.
@@ -42954,8 +41583,7 @@ components:
         answer:
           $ref: "#/components/schemas/ListCommentAnswer"
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the comment was made.
         number:
           type: integer
@@ -42983,8 +41611,7 @@ components:
           type: boolean
           description: Whether the comment was adopted (采纳).
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the comment was answered.
         reason:
           type: string
@@ -43006,6 +41633,13 @@ components:
           type: integer
           description: The number of comments received, including unanswered ones.
           minimum: 0
+    ListCountStatus:
+      type: string
+      enum:
+      - counts
+      - replaced
+      - withdrawal
+      - lapsed
     ListDisclosure:
       type: object
       description: |-
@@ -43115,25 +41749,15 @@ components:
           description: The number of roll versions created between publication and closing.
           minimum: 0
         verdict_as_published:
-          type: string
+          $ref: "#/components/schemas/MatterVerdict"
           description: |-
             The verdict based on the roll at the time of publication. Present only if it differs from
             the actual verdict.
-          enum:
-          - too_few_took_part
-          - carried
-          - rejected
-          - no_decision
         verdict_by_own_lines:
-          type: string
+          $ref: "#/components/schemas/MatterVerdict"
           description: |-
             The verdict if responses from changed phone numbers are ignored, and owners' own responses
             override those entered by staff. Present only if it differs from the actual verdict.
-          enum:
-          - too_few_took_part
-          - carried
-          - rejected
-          - no_decision
     ListDisclosureRemark:
       type: object
       description: A sentence about the circumstances of a result.
@@ -43243,8 +41867,7 @@ components:
           description: The area in 0.01 m².
           minimum: 0
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the voter's valid response was signed.
         building:
           type: string
@@ -43270,21 +41893,11 @@ components:
           type: string
           description: The voter's key. It stays the same when other flats of the roll change.
         way:
-          type: string
+          $ref: "#/components/schemas/ResponseMethod"
           description: How the voter's valid response was collected.
-          enum:
-          - phone
-          - door
-          - paper
-          - mandate
         withdrawn:
-          type: string
+          $ref: "#/components/schemas/ResponseMethod"
           description: How the withdrawal was collected, if the voter's latest response is a withdrawal.
-          enum:
-          - phone
-          - door
-          - paper
-          - mandate
     ListHouseholds:
       type: object
       description: The voters of a list, in the order of the roll.
@@ -43297,8 +41910,7 @@ components:
           items:
             $ref: "#/components/schemas/ListHousehold"
         now:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The server's current time, so that a phone can correct for a wrong clock.
     ListLine:
       type: object
@@ -43337,8 +41949,7 @@ components:
           description: The area in 0.01 m².
           minimum: 0
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the owner signed.
         choices:
           type: array
@@ -43360,23 +41971,14 @@ components:
         marks:
           type: array
           items:
-            type: string
-            enum:
-            - changed_number
-            - kept_over_changed_number
-            - replaces_own_line
-            - replaces_entered_line
-            - entered_late
-            - entered_again
-            - remembered
+            $ref: "#/components/schemas/LineMark"
         mistyped:
           type: boolean
           description: Whether staff have corrected this response because of a data entry error.
         name:
           type: string
         recorded_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the service received the response.
         scan:
           type: string
@@ -43384,15 +41986,10 @@ components:
         signature:
           type: string
         status:
-          type: string
+          $ref: "#/components/schemas/ListCountStatus"
           description: |-
             Whether the response counts. `replaced` means that another response from the voter counts
             instead. `lapsed` means that the signer no longer owns the flat.
-          enum:
-          - counts
-          - replaced
-          - withdrawal
-          - lapsed
         units:
           type: array
           items:
@@ -43402,12 +41999,7 @@ components:
           type: string
           description: The voter's key.
         way:
-          type: string
-          enum:
-          - phone
-          - door
-          - paper
-          - mandate
+          $ref: "#/components/schemas/ResponseMethod"
         withdraws:
           type: boolean
           description: Whether this is a withdrawal, even if another response has replaced it.
@@ -43438,6 +42030,13 @@ components:
           maximum: 1000000
           minimum: 1
       additionalProperties: false
+    ListPurpose:
+      type: string
+      enum:
+      - opinion
+      - comments
+      - petition
+      - signed_vote
     ListQuestion:
       type: object
       description: A question in a consultation.
@@ -43536,24 +42135,13 @@ components:
           type: string
           description: The hash of leaf 0, in hexadecimal.
         purpose:
-          type: string
-          enum:
-          - opinion
-          - comments
-          - petition
-          - signed_vote
+          $ref: "#/components/schemas/ListPurpose"
         restores:
           type: array
           items:
             $ref: "#/components/schemas/ListRestore"
         state:
-          type: string
-          enum:
-          - draft
-          - published
-          - open
-          - closed
-          - cancelled
+          $ref: "#/components/schemas/ListState"
         title:
           type: string
     ListRemark:
@@ -43601,15 +42189,11 @@ components:
           type: integer
           format: int64
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         id:
           type: string
         media:
-          type: string
-          enum:
-          - image/jpeg
-          - application/pdf
+          $ref: "#/components/schemas/StoredMediaType"
     ListScans:
       type: object
       description: The scans of a list, oldest first.
@@ -43653,11 +42237,18 @@ components:
           type: string
           description: SHA-256 of the signed text.
         proved_from:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             The time from which tampering can be detected. This is the publication time, or the time of
             the upgrade if it was published by a version before 0.4.0.
+    ListState:
+      type: string
+      enum:
+      - draft
+      - published
+      - open
+      - closed
+      - cancelled
     ListTable:
       type: object
       description: The voters with a valid response, in the order of the roll.
@@ -43699,8 +42290,7 @@ components:
           description: The area in 0.01 m².
           minimum: 0
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the owner signed.
         choices:
           type: array
@@ -43715,15 +42305,7 @@ components:
         marks:
           type: array
           items:
-            type: string
-            enum:
-            - changed_number
-            - kept_over_changed_number
-            - replaces_own_line
-            - replaces_entered_line
-            - entered_late
-            - entered_again
-            - remembered
+            $ref: "#/components/schemas/LineMark"
         name:
           type: string
         units:
@@ -43731,12 +42313,7 @@ components:
           items:
             $ref: "#/components/schemas/Address"
         way:
-          type: string
-          enum:
-          - phone
-          - door
-          - paper
-          - mandate
+          $ref: "#/components/schemas/ResponseMethod"
     ListTotals:
       type: object
       description: The totals of a consultation, by number of voters and by area.
@@ -43757,11 +42334,8 @@ components:
           description: The number of respondents who are no longer on the roll. Their responses do not count.
           minimum: 0
         majority:
-          type: string
+          $ref: "#/components/schemas/Majority"
           description: The majority that a recorded vote needs.
-          enum:
-          - ordinary
-          - special
         questions:
           type: array
           items:
@@ -43770,13 +42344,8 @@ components:
           $ref: "#/components/schemas/Counted"
           description: The voters who did not respond, or who withdrew their response.
         verdict:
-          type: string
+          $ref: "#/components/schemas/MatterVerdict"
           description: The result. Present only for a recorded vote that is closed.
-          enum:
-          - too_few_took_part
-          - carried
-          - rejected
-          - no_decision
     LogHead:
       type: object
       description: The size and root hash of a log.
@@ -43803,12 +42372,10 @@ components:
           format: int64
           description: The number of entries in the restored log.
         resumed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the log was resumed; missing while it is paused.
         since:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The time of the last restored entry. Missing if the restored log was empty.
     LookPurpose:
       type: object
@@ -43892,8 +42459,7 @@ components:
           description: The zero-based index of the entry that records the loss.
           minimum: 0
         since:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The time of the last entry before the loss. Missing if the whole log was lost.
     LostPeriod:
       type: object
@@ -43906,14 +42472,12 @@ components:
       - recent
       properties:
         from:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         recent:
           type: boolean
           description: Whether it ended within the last 30 days.
         until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
     LostReceipt:
       type: object
       description: A receipt that is now recorded in the log.
@@ -43945,8 +42509,7 @@ components:
       - announced_at
       properties:
         announced_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         entrants:
           type: array
           items:
@@ -43964,12 +42527,10 @@ components:
         seed:
           type: string
         seed_from:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The earliest time at which the seed can be known.
         seeded_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         source:
           type: string
           description: The source of the seed. It is announced before anybody can know the seed.
@@ -43984,6 +42545,17 @@ components:
           items:
             $ref: "#/components/schemas/Lot"
           description: The random draws, oldest first.
+    Majority:
+      type: string
+      enum:
+      - ordinary
+      - special
+    MandateKind:
+      type: string
+      enum:
+      - proxy
+      - guardian
+      - help
     MandateShown:
       type: object
       description: |-
@@ -44018,11 +42590,7 @@ components:
         id:
           type: string
         kind:
-          type: string
-          enum:
-          - proxy
-          - guardian
-          - help
+          $ref: "#/components/schemas/MandateKind"
         names:
           type: string
           description: The name of the agent, or the names of the witnesses.
@@ -44033,18 +42601,19 @@ components:
         owner:
           type: string
         recorded_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         room:
           type: string
         state:
-          type: string
-          enum:
-          - scan_missing
-          - in_force
-          - expired
-          - used
-          - withdrawn
+          $ref: "#/components/schemas/MandateState"
+    MandateState:
+      type: string
+      enum:
+      - scan_missing
+      - in_force
+      - expired
+      - used
+      - withdrawn
     ManyLooks:
       type: object
       description: A staff member who viewed an unusual amount of personal data.
@@ -44054,8 +42623,7 @@ components:
       - began_at
       properties:
         began_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The start of the 24-hour period that triggered the warning.
         count:
           type: integer
@@ -44076,11 +42644,8 @@ components:
       - sentences
       properties:
         majority:
-          type: string
+          $ref: "#/components/schemas/Majority"
           description: "The required majority: `ordinary` (more than half) or `special` (at least three quarters)."
-          enum:
-          - ordinary
-          - special
         options:
           type: array
           items:
@@ -44094,18 +42659,8 @@ components:
             $ref: "#/components/schemas/SentenceSaid"
           description: Sentences that describe the turnout and the outcome.
         subject:
-          type: string
+          $ref: "#/components/schemas/ItemSubject"
           description: The proposal's legal category, as stated in `package.json`.
-          enum:
-          - rules_of_procedure
-          - management_rules
-          - committee
-          - property_company
-          - use_of_fund
-          - raising_of_fund
-          - rebuilding
-          - common_parts
-          - other_major
         title:
           type: string
         turnout:
@@ -44127,12 +42682,7 @@ components:
         took_part:
           $ref: "#/components/schemas/Votes"
         verdict:
-          type: string
-          enum:
-          - too_few_took_part
-          - carried
-          - rejected
-          - no_decision
+          $ref: "#/components/schemas/MatterVerdict"
     MatterReadings:
       type: object
       description: The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
@@ -44144,6 +42694,13 @@ components:
           $ref: "#/components/schemas/MatterRead"
         otherwise:
           $ref: "#/components/schemas/MatterRead"
+    MatterVerdict:
+      type: string
+      enum:
+      - too_few_took_part
+      - carried
+      - rejected
+      - no_decision
     Me:
       type: object
       description: The caller's account and roles.
@@ -44192,15 +42749,12 @@ components:
       - closes
       properties:
         announced_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         closes:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The end of the voting period (exclusive).
         opens:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         package:
           type: string
           description: SHA-256 of `package.json`.
@@ -44258,36 +42812,7 @@ components:
           format: date
           description: The last day of the deadline.
         duty:
-          type: string
-          enum:
-          - post_result
-          - file_result
-          - report_decision
-          - first_meeting
-          - hand_over
-          - return_papers
-          - fill_seat
-          - file_change
-          - elect_anew
-          - begin_renewal
-          - post_agenda
-          - tell_residents
-          - post_resolutions
-          - regular_meeting
-          - demanded_meeting
-          - vote_on_contract
-          - form_group
-          - answer_petition
-          - post_accounts
-          - answer_issue
-          - enter_offices
-          - sign_contract
-          - change_company_account
-          - notify_company
-          - choose_company
-          - post_rules
-          - post_settlement
-          - follow_decision
+          $ref: "#/components/schemas/Duty"
         law:
           $ref: "#/components/schemas/Citation"
     MeetingMember:
@@ -44327,8 +42852,6 @@ components:
           type: string
           description: Other people who attended without a vote (列席).
           maxLength: 200
-        owners_matter_cues:
-          $ref: "#/components/schemas/IgnoredField"
         present:
           type: array
           items:
@@ -44399,10 +42922,6 @@ components:
           description: |-
             The date on which members requested this meeting. Setting it creates the duty
             `demanded_meeting`.
-        discussion:
-          $ref: "#/components/schemas/IgnoredField"
-        owners_matter_cues:
-          $ref: "#/components/schemas/IgnoredField"
         place:
           type: string
           maxLength: 100
@@ -44440,15 +42959,10 @@ components:
         text:
           type: string
         verdict:
-          type: string
+          $ref: "#/components/schemas/ResolutionVerdict"
           description: |-
             The result. `passed_with_seats_empty` means that the resolution has a majority of the
             current members, but not of all seats.
-          enum:
-          - passed
-          - passed_with_seats_empty
-          - not_passed
-          - too_few_present
     MeetingScan:
       type: object
       required:
@@ -44458,10 +42972,15 @@ components:
         id:
           type: string
         media:
-          type: string
-          enum:
-          - image/jpeg
-          - application/pdf
+          $ref: "#/components/schemas/StoredMediaType"
+    MeetingState:
+      type: string
+      enum:
+      - draft
+      - called
+      - held
+      - posted
+      - cancelled
     MeetingSummary:
       type: object
       description: The summary of a meeting of the owners' committee.
@@ -44486,16 +43005,10 @@ components:
         place:
           type: string
         state:
-          type: string
+          $ref: "#/components/schemas/MeetingState"
           description: |-
             `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
             are posted.
-          enum:
-          - draft
-          - called
-          - held
-          - posted
-          - cancelled
         time:
           type: string
           description: The start time, in the community's time zone.
@@ -44525,6 +43038,18 @@ components:
         reaches_limit:
           type: boolean
           description: Whether the member has missed so many meetings that the law allows a recall.
+    MemberStanding:
+      type: string
+      enum:
+      - sitting
+      - alternate
+      - left
+    MemberState:
+      type: string
+      enum:
+      - invited
+      - joined
+      - left
     Message:
       type: object
       description: An SMS message and its delivery state.
@@ -44537,22 +43062,15 @@ components:
       - created_at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When the message reached this state. If the state is `waiting`, this is the earliest time of
             the next attempt.
         because:
-          type: string
+          $ref: "#/components/schemas/MessageFailure"
           description: Why sending failed.
-          enum:
-          - refused
-          - undeliverable
-          - attempts
-          - expired
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         failures:
           type: integer
           format: int64
@@ -44565,37 +43083,48 @@ components:
           type: string
           description: The recipient's id. Missing if the message is a one-time code.
         state:
-          type: string
+          $ref: "#/components/schemas/MessageStatus"
           description: |-
             The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
             the carrier, `delivered` to the phone, or `failed`.
-          enum:
-          - waiting
-          - sending
-          - accepted
-          - delivered
-          - failed
         template:
-          type: string
+          $ref: "#/components/schemas/MessageTopic"
           description: The message's template, which shows what the message is about.
-          enum:
-          - code
-          - trial
-          - slip_sent
-          - slip_voided
-          - ballot_received
-          - ballot_voided
-          - paper_received
-          - vote_reminder
-          - claim_confirmed
-          - claim_rejected
-          - nomination_accepted
-          - nomination_rejected
-          - objection_answered
-          - line_entered
-          - issue_answered
-          - request_answered
-          - phone_changed
+    MessageFailure:
+      type: string
+      enum:
+      - refused
+      - undeliverable
+      - attempts
+      - expired
+    MessageStatus:
+      type: string
+      enum:
+      - waiting
+      - sending
+      - accepted
+      - delivered
+      - failed
+    MessageTopic:
+      type: string
+      enum:
+      - code
+      - trial
+      - slip_sent
+      - slip_voided
+      - ballot_received
+      - ballot_voided
+      - paper_received
+      - vote_reminder
+      - claim_confirmed
+      - claim_rejected
+      - nomination_accepted
+      - nomination_rejected
+      - objection_answered
+      - line_entered
+      - issue_answered
+      - request_answered
+      - phone_changed
     Minutes:
       type: object
       description: The parts of the minutes that the service cannot fill in itself.
@@ -44674,27 +43203,13 @@ components:
         cancel_reason:
           type: string
         closes_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The deadline for responses (exclusive). For a draft, this assumes that it is published now.
         company_decision:
-          type: string
+          $ref: "#/components/schemas/CompanyDecision"
           description: What is decided about the property company if the proposal passes, if that was stated.
-          enum:
-          - plan
-          - dismissal
-          - renewal
-          - hire
-          - other
         convener:
-          type: string
-          enum:
-          - preparatory_group
-          - owners_committee
-          - renewal_group
-          - management_board
-          - residents_committee
-          - street_office
+          $ref: "#/components/schemas/Convener"
         days:
           type: integer
           format: int32
@@ -44709,15 +43224,13 @@ components:
             Present with `totals` or `head_count`, unless the consultation was closed by a version
             before 0.4.0.
         ended_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the consultation was closed or cancelled.
         entitled:
           $ref: "#/components/schemas/Counted"
           description: The eligible voters at the time of publication. Updated when the consultation is closed.
         entry_ends_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             The deadline for staff to enter responses that were signed in time. The consultation then
             closes automatically. Missing for a draft.
@@ -44732,8 +43245,7 @@ components:
         id:
           type: string
         opens_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the consultation opens. For a draft, this assumes that it is published now.
         paragraphs:
           type: array
@@ -44751,59 +43263,29 @@ components:
             A warning for a recorded vote if Yepiao does not apply the community's local rules, or if
             it counted phone responses although local law prescribes the official platform.
         published_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         purpose:
-          type: string
-          enum:
-          - opinion
-          - comments
-          - petition
-          - signed_vote
+          $ref: "#/components/schemas/ListPurpose"
         questions:
           type: array
           items:
             $ref: "#/components/schemas/ListQuestion"
         relayed_by:
-          type: string
+          $ref: "#/components/schemas/Enterer"
           description: The role that published the consultation in the name of another body (代录).
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
         signed_end:
           $ref: "#/components/schemas/ListSignedEnd"
           description: |-
             The signed tally. Present once the consultation has ended, unless it ended under a version
             before 0.4.0. If present, `evidence.zip` is available.
         state:
-          type: string
+          $ref: "#/components/schemas/ListState"
           description: |-
             A consultation stays `open` after `closes_at`, until staff close it or `entry_ends_at` is
             reached.
-          enum:
-          - draft
-          - published
-          - open
-          - closed
-          - cancelled
         subject:
-          type: string
+          $ref: "#/components/schemas/ItemSubject"
           description: The legal category of a recorded vote's proposal.
-          enum:
-          - rules_of_procedure
-          - management_rules
-          - committee
-          - property_company
-          - use_of_fund
-          - raising_of_fund
-          - rebuilding
-          - common_parts
-          - other_major
         taken_down:
           $ref: "#/components/schemas/TakeDownMark"
           description: Present if the text or the attachments were taken down.
@@ -45019,7 +43501,9 @@ components:
           type:
           - boolean
           - "null"
-          description: Whether the paper ballots were miscounted. If so, the result waits for a ruling.
+          description: |-
+            Whether the paper ballots were miscounted. If so, the result waits for a ruling. To uphold
+            an objection to a paper count, you must send this, `voters` or a `disputed` of zero.
         summary:
           type: string
           description: A summary of the objection, without names.
@@ -45035,7 +43519,7 @@ components:
             format: int64
           description: |-
             The numbers of the voters whose votes are in doubt. If they could change the outcome, the
-            result waits for a ruling.
+            result waits for a ruling. For an objection to a ballot, the default is that flat's voters.
           maxItems: 1000
       additionalProperties: false
     NewAuthenticator:
@@ -45118,17 +43602,7 @@ components:
               then shows each unit's share.
           - type: "null"
         kind:
-          type: string
-          enum:
-          - notice
-          - rules
-          - decision
-          - service_contract
-          - contract
-          - fund
-          - committee
-          - expenses
-          - accounts
+          $ref: "#/components/schemas/BoardEntryKind"
         period:
           oneOf:
           - $ref: "#/components/schemas/BoardPeriod"
@@ -45147,17 +43621,10 @@ components:
           maxItems: 20
         signer:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/Convener"
             description: |-
               The body that signs the entry. The default is the owners' committee. If the caller does not
               represent that body, the entry is marked as entered on its behalf (代录).
-            enum:
-            - preparatory_group
-            - owners_committee
-            - renewal_group
-            - management_board
-            - residents_committee
-            - street_office
           - type: "null"
         text:
           type: string
@@ -45350,14 +43817,10 @@ components:
       - office
       - text
       properties:
-        after_filing:
-          $ref: "#/components/schemas/IgnoredField"
         at:
           type: string
           format: date-time
           description: The day on which the contact with the office took place. Send any timestamp on that day.
-        before_count:
-          $ref: "#/components/schemas/IgnoredField"
         event:
           type: string
           description: |-
@@ -45368,8 +43831,6 @@ components:
         office:
           type: string
           maxLength: 100
-        outdated:
-          $ref: "#/components/schemas/IgnoredField"
         text:
           type: string
           description: |-
@@ -45461,25 +43922,6 @@ components:
           type: string
           format: date-time
           maxLength: 40
-      additionalProperties: false
-    NewEnvelopeEntry:
-      type: object
-      description: One envelope, as written on the offline paper form.
-      required:
-      - serial
-      - envelope
-      - received_at
-      properties:
-        envelope:
-          $ref: "#/components/schemas/EnvelopeSeen"
-        received_at:
-          type: string
-          format: date-time
-          description: When the envelope arrived.
-        serial:
-          type: string
-          example: K7P4-92XD
-          maxLength: 64
       additionalProperties: false
     NewErasureHold:
       type: object
@@ -45588,16 +44030,14 @@ components:
           items:
             type: string
           description: |-
-            The names of ballot boxes, each of at most 64 characters. They imply `boxes`, are added to
-            any earlier names and are printed on the labels. The count cannot begin until two people
-            have confirmed each box and all of its envelopes are scanned.
+            Ballot boxes besides those in the poll's `contact`, each named in at most 64 characters. They
+            are added to any earlier ones and printed on the ballots. The count cannot begin until two
+            people have confirmed each box and all of its envelopes are scanned.
           maxItems: 100
         boxes:
           type: boolean
-          description: |-
-            Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
-            If so, and paper ballots are still outstanding when voting ends, the count waits for the
-            box opening to be recorded.
+          description: Has no effect. The count always waits for the boxes.
+          deprecated: true
         building:
           type:
           - string
@@ -45642,7 +44082,7 @@ components:
       additionalProperties: false
     NewIssueReply:
       type: object
-      description: A progress report or the final answer. It is published immediately.
+      description: A progress report or the final answer.
       required:
       - text
       properties:
@@ -45657,10 +44097,6 @@ components:
             The party that gives the reply. The default is the responsible party. The property company
             can reply only in its own name. If staff enter a reply on behalf of another party, it is
             marked as relayed (代录).
-        relayed_by:
-          $ref: "#/components/schemas/IgnoredField"
-        taken_down:
-          $ref: "#/components/schemas/IgnoredField"
         text:
           type: string
           maxLength: 2000
@@ -45720,28 +44156,16 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/Annex"
-          effective_meaning:
-            $ref: "#/components/schemas/IgnoredField"
           meaning:
             $ref: "#/components/schemas/ItemMeaning"
             description: |-
               If omitted, the current value is kept as long as the item's title and attachments are
               unchanged.
           subject:
-            type: string
-            description: The legal category under article 278 of the Civil Code (民法典), which determines the required majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
-            examples:
-            - property_company
-            x-extensible-enum:
-            - rules_of_procedure
-            - management_rules
-            - committee
-            - property_company
-            - use_of_fund
-            - raising_of_fund
-            - rebuilding
-            - common_parts
-            - other_major
+            $ref: "#/components/schemas/ItemSubject"
+            description: |-
+              The legal category under article 278 of the Civil Code (民法典), which determines the
+              required majority.
           text:
             type: string
             description: The full text of the question. It can be empty.
@@ -45775,8 +44199,6 @@ components:
               type: string
             description: The headings under which the options are compared, such as price, services and term.
             maxItems: 8
-          effective_meaning:
-            $ref: "#/components/schemas/IgnoredField"
           meaning:
             $ref: "#/components/schemas/ItemMeaning"
             description: |-
@@ -45791,20 +44213,10 @@ components:
               on the ballot is drawn at random.
             maxItems: 9
           subject:
-            type: string
-            description: The legal category under article 278 of the Civil Code (民法典), which determines the required majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
-            examples:
-            - property_company
-            x-extensible-enum:
-            - rules_of_procedure
-            - management_rules
-            - committee
-            - property_company
-            - use_of_fund
-            - raising_of_fund
-            - rebuilding
-            - common_parts
-            - other_major
+            $ref: "#/components/schemas/ItemSubject"
+            description: |-
+              The legal category under article 278 of the Civil Code (民法典), which determines the
+              required majority.
           text:
             type: string
             description: The full text of the question. It can be empty.
@@ -45867,7 +44279,8 @@ components:
           - "null"
           format: date-time
           description: |-
-            When the owner signed. A voter's most recently signed response is the one that counts. If
+            When the owner signed. A voter's most recently signed response is the one that counts, so
+            this is required for `paper` and `mandate`: send the end of the day written on the form. If
             omitted or in the future, the current time is used.
           maxLength: 40
         choices:
@@ -45894,10 +44307,6 @@ components:
           type: string
           description: A random id that the client generates.
           pattern: ^[0-9a-f]{32}$
-        marks:
-          $ref: "#/components/schemas/IgnoredField"
-        mistyped:
-          $ref: "#/components/schemas/IgnoredField"
         scan:
           type:
           - string
@@ -45919,18 +44328,11 @@ components:
           description: The voter's key, from the list of households.
           maxLength: 100
         way:
-          type: string
+          $ref: "#/components/schemas/ResponseMethod"
           description: How the response was collected. `phone` is not allowed here.
-          enum:
-          - phone
-          - door
-          - paper
-          - mandate
         withdraw:
           type: boolean
           description: Set to true if the owner withdraws their earlier response.
-        withdraws:
-          $ref: "#/components/schemas/IgnoredField"
       additionalProperties: false
     NewListShares:
       type: object
@@ -46089,28 +44491,17 @@ components:
             $ref: "#/components/schemas/Annex"
         company_decision:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/CompanyDecision"
             description: |-
               For `property_company`: what is decided if the proposal passes. The default is guessed from
               the title. If omitted, a draft keeps its value as long as its title stays the same.
-            enum:
-            - plan
-            - dismissal
-            - renewal
-            - hire
-            - other
           - type: "null"
         convener:
           oneOf:
-          - type: string
-            description: The body that asks the owners. The default is `preparatory_group`.
-            enum:
-            - preparatory_group
-            - owners_committee
-            - renewal_group
-            - management_board
-            - residents_committee
-            - street_office
+          - $ref: "#/components/schemas/Convener"
+            description: |-
+              The body that asks the owners. The default is `owners_committee` while a committee is in
+              office, and otherwise `preparatory_group`. If omitted, a draft keeps its value.
           - type: "null"
         days:
           type:
@@ -46120,29 +44511,14 @@ components:
           description: The number of full days during which owners can respond. The default is 7.
           maximum: 90
           minimum: 1
-        disclosure:
-          $ref: "#/components/schemas/IgnoredField"
-        entry_ends_at:
-          $ref: "#/components/schemas/IgnoredField"
         extent:
           type: array
           items:
             $ref: "#/components/schemas/ExtentPart"
           description: The buildings and stairwells whose owners are asked. Empty for the whole community.
-        head_count:
-          $ref: "#/components/schemas/IgnoredField"
-        phone_note:
-          $ref: "#/components/schemas/IgnoredField"
-        place_warning:
-          $ref: "#/components/schemas/IgnoredField"
         purpose:
-          type: string
+          $ref: "#/components/schemas/ListPurpose"
           description: The kind of list. `petition` is not allowed, because only owners can open one.
-          enum:
-          - opinion
-          - comments
-          - petition
-          - signed_vote
         questions:
           type: array
           items:
@@ -46151,31 +44527,13 @@ components:
             The questions of an opinion survey. A recorded vote automatically gets one question, with
             the options 同意 (for), 反对 (against) and 弃权 (abstain).
           maxItems: 10
-        relayed_by:
-          $ref: "#/components/schemas/IgnoredField"
-        signed_end:
-          $ref: "#/components/schemas/IgnoredField"
         subject:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/ItemSubject"
             description: |-
               The legal category of a recorded vote's proposal. The default is `rebuilding`, which covers
               adding a lift.
-            enum:
-            - rules_of_procedure
-            - management_rules
-            - committee
-            - property_company
-            - use_of_fund
-            - raising_of_fund
-            - rebuilding
-            - common_parts
-            - other_major
           - type: "null"
-        taken_down:
-          $ref: "#/components/schemas/IgnoredField"
-        takes_phone:
-          $ref: "#/components/schemas/IgnoredField"
         text:
           type: string
           description: |-
@@ -46230,12 +44588,8 @@ components:
       - cause
       properties:
         cause:
-          type: string
+          $ref: "#/components/schemas/RemovalCause"
           description: Either `died`, or the nomination's current `doubt`.
-          enum:
-          - died
-          - not_on_roll
-          - duplicate
       additionalProperties: false
     NewNotice:
       type: object
@@ -46252,25 +44606,14 @@ components:
             to be announced, it defaults to the result notice, and the draft states the ruling.
             Otherwise, leave it out to announce the password resets that no colleague has confirmed.
         delivery:
-          type:
-          - boolean
-          - "null"
-          description: |-
-            Whether posting the notice counts as delivering ballots to the flats that it lists. The
-            default is true if its title contains 送达公告.
-        dropped_places:
-          $ref: "#/components/schemas/IgnoredField"
+          type: boolean
+          description: Whether posting the notice counts as delivering ballots to the flats that it lists.
         kind:
-          type: string
+          $ref: "#/components/schemas/NoticeKind"
           description: |-
             `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`,
             `candidates`, `meeting`, `voting_opens`, `reminder`, `extension`, `counting`, `result`,
             `first_committee_meeting`, `filing` or `correction`.
-          example: meeting
-        main_place:
-          $ref: "#/components/schemas/IgnoredField"
-        relayed_by:
-          $ref: "#/components/schemas/IgnoredField"
       additionalProperties: false
     NewObjection:
       type: object
@@ -46441,13 +44784,18 @@ components:
           - string
           - "null"
           format: date-time
-          description: The latest time to which the voting may be extended. If omitted, it cannot be extended.
+          description: |-
+            The latest time to which the voting may be extended. The default is the latest that the
+            rules allow. Send `null` to rule out an extension.
           maxLength: 40
         service_key:
-          type: boolean
+          type:
+          - boolean
+          - "null"
           description: |-
             Makes the service the only trustee, so that nobody needs a key file. This is allowed only in
             a paper-only poll. It replaces any appointed trustees, unless they have begun their keys.
+            The default is true for a paper-only poll that has no trustees.
       additionalProperties: false
     NewOwnLine:
       type: object
@@ -46509,13 +44857,7 @@ components:
           - $ref: "#/components/schemas/Unit"
           - type: "null"
         way:
-          type: string
-          enum:
-          - slip
-          - paper
-          - sms
-          - post
-          - proxy
+          $ref: "#/components/schemas/RequestedMethod"
       additionalProperties: false
     NewPaperRestart:
       type: object
@@ -46608,11 +44950,8 @@ components:
       - change
       properties:
         change:
-          type: string
+          $ref: "#/components/schemas/PollChange"
           description: What has happened to the poll.
-          enum:
-          - cancelled
-          - delayed
         poll:
           type: string
           description: The poll's id.
@@ -46660,10 +44999,7 @@ components:
           - array
           - "null"
           items:
-            type: string
-            enum:
-            - roll
-            - events
+            $ref: "#/components/schemas/TokenScope"
           description: |-
             Limits the token to syncing the `roll`, to following `events`, or to both. It cannot be
             combined with `read_only`.
@@ -46777,8 +45113,6 @@ components:
       - kind
       - reason
       properties:
-        advice:
-          $ref: "#/components/schemas/IgnoredField"
         items:
           type: array
           items:
@@ -46787,21 +45121,12 @@ components:
           description: "For `annul` and `order`: the items' positions on the agenda, starting at 0."
           maxItems: 200
         kind:
-          type: string
+          $ref: "#/components/schemas/RulingKind"
           description: |-
             `stands` lets a doubtful result become final. `recount` reopens the paper count. `annul`
             annuls items that the disputed ballots could change. `publish` and `finalize` take a step
             that the chair has not taken. `cancel` cancels a poll whose totals can be known. `order`
             records that a court or authority annulled items. `revoke` undoes an earlier ruling.
-          enum:
-          - stands
-          - recount
-          - annul
-          - publish
-          - finalize
-          - cancel
-          - order
-          - revoke
         order:
           oneOf:
           - $ref: "#/components/schemas/AnnulmentOrder"
@@ -46882,19 +45207,6 @@ components:
           example: K7P4-92XD
           maxLength: 64
       additionalProperties: false
-    NewSessionRequest:
-      type: object
-      description: A request for a paper ballot or a new slip, made by a voter who has the slip.
-      required:
-      - session
-      - wants
-      properties:
-        session:
-          type: string
-          maxLength: 64
-        wants:
-          $ref: "#/components/schemas/VoterWants"
-      additionalProperties: false
     NewSlip:
       type: object
       description: The reason for replacing or voiding a slip.
@@ -46927,12 +45239,8 @@ components:
       properties:
         ground:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/TakeDownGround"
             description: The publicly visible reason.
-            enum:
-            - personal_data
-            - abuse
-            - other
           - type: "null"
         id:
           type: string
@@ -46953,28 +45261,17 @@ components:
           maxLength: 500
         scope:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/TakeDownScope"
             description: |-
               The parts to take down. The default is `text`, which includes the attachments. For an entry
               or a list, `files` takes down only the attachments. For a list, `everything` also takes down
               the title and questions.
-            enum:
-            - files
-            - text
-            - everything
-            - replaced
           - type: "null"
         subject:
-          type: string
+          $ref: "#/components/schemas/TakeDownSubject"
           description: |-
             `entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a
             reply to an issue.
-          enum:
-          - entry
-          - list
-          - comment
-          - petition
-          - issue
       additionalProperties: false
     NewTeam:
       type: object
@@ -46988,10 +45285,7 @@ components:
           type: boolean
           description: Whether existing trustee keys may be discarded if the trustees change.
         chair_side:
-          type: string
-          enum:
-          - office
-          - owners
+          $ref: "#/components/schemas/TeamSide"
         colleagues:
           type: array
           items:
@@ -46999,11 +45293,7 @@ components:
           maxItems: 2
           minItems: 2
         key_holders:
-          type: string
-          enum:
-          - team
-          - chair
-          - others
+          $ref: "#/components/schemas/KeyHolders"
       additionalProperties: false
     NewTeamMember:
       type: object
@@ -47024,10 +45314,7 @@ components:
           description: The name of somebody to invite.
           maxLength: 40
         side:
-          type: string
-          enum:
-          - office
-          - owners
+          $ref: "#/components/schemas/TeamSide"
       additionalProperties: false
     NewTerm:
       type: object
@@ -47044,12 +45331,6 @@ components:
             $ref: "#/components/schemas/NewTermMember"
           description: The alternate members, in the order in which they fill vacancies.
           maxItems: 25
-        annulled:
-          $ref: "#/components/schemas/IgnoredField"
-        below_minimum:
-          $ref: "#/components/schemas/IgnoredField"
-        election_warning:
-          $ref: "#/components/schemas/IgnoredField"
         ends_on:
           type: string
           format: date
@@ -47070,8 +45351,6 @@ components:
           type: string
           format: date
           example: "2025-05-31"
-        unconfirmed:
-          $ref: "#/components/schemas/IgnoredField"
       additionalProperties: false
     NewTermEvent:
       type: object
@@ -47086,17 +45365,10 @@ components:
           format: date
           description: The date on which the change took effect. The default is today.
         kind:
-          type: string
+          $ref: "#/components/schemas/TermEventKind"
           description: |-
             The kind of change. Use `recalled` and `elected` only for decisions that the assembly took
             outside this service.
-          enum:
-          - resigned
-          - sold_flat
-          - incapacity
-          - recalled
-          - stepped_in
-          - elected
         member:
           type: string
           description: The id of a member or an alternate.
@@ -47115,23 +45387,15 @@ components:
       required:
       - name
       properties:
-        in_doubt:
-          $ref: "#/components/schemas/IgnoredField"
         name:
           type: string
           maxLength: 40
           minLength: 1
         office:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/CommitteeOffice"
             description: The member's office. Omit it for an alternate.
-            enum:
-            - director
-            - deputy
-            - member
           - type: "null"
-        seated_on:
-          $ref: "#/components/schemas/IgnoredField"
         unit:
           oneOf:
           - $ref: "#/components/schemas/Unit"
@@ -47147,25 +45411,18 @@ components:
       properties:
         ballot:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/BallotKind"
             description: |-
               Whether paper ballots are `secret` or `signed` (记名), which needs `paper_only`. If omitted,
-              they are signed if those of the community's last poll were.
-            enum:
-            - secret
-            - signed
+              they are signed if local law asks for it, or if those of the community's last poll were.
           - type: "null"
         paper_only:
           type:
           - boolean
           - "null"
-          description: Whether owners vote only on paper. You can change this in the draft.
+          description: Whether owners vote only on paper. The default is the same as for any new poll.
         purpose:
-          type: string
-          enum:
-          - recall
-          - by_election
-          - renewal
+          $ref: "#/components/schemas/PollPurpose"
         recalls:
           type: array
           items:
@@ -47258,9 +45515,8 @@ components:
       - area_basis
       properties:
         area_basis:
-          type: string
+          $ref: "#/components/schemas/AreaBasis"
           description: "Where the area comes from: the property `register`, a `survey` or the sales `contract`."
-          example: register
         area_centi_m2:
           type: integer
           format: int64
@@ -47268,9 +45524,8 @@ components:
           maximum: 10000000
           minimum: 1
         use:
-          type: string
+          $ref: "#/components/schemas/UnitUse"
           description: "`residential`, `shop`, `parking` or `storage`."
-          example: residential
       additionalProperties: false
     NewVerdict:
       type: string
@@ -47354,8 +45609,6 @@ components:
         required:
         - made_by
         properties:
-          changed_phones:
-            $ref: "#/components/schemas/IgnoredField"
           made_by:
             type: string
             enum:
@@ -47373,8 +45626,6 @@ components:
               published.
             maxLength: 400
             minLength: 1
-          changed_phones:
-            $ref: "#/components/schemas/IgnoredField"
           made_by:
             type: string
             enum:
@@ -47405,40 +45656,22 @@ components:
       - blockers
       properties:
         action:
-          type: string
-          enum:
-          - publish_roll
-          - open_nomination
-          - publish_candidates
-          - announce
-          - open
-          - extend
-          - close
-          - count
-          - publish_result
-          - make_final
-          - file
-          - go_back
-          - cancel
-          - excuse_notice
+          $ref: "#/components/schemas/StepAction"
         blockers:
           type: array
           items:
             $ref: "#/components/schemas/Blocker"
           description: Everything that blocks the step.
         closes:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The legal limit for the announcement's `closes`, if voting starts at `opens`.
         earliest:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             The earliest time for the step if all open tasks are done now. Missing if it cannot be
             computed.
         opens:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             The legal limit for the announcement's `opens`, if the meeting is announced at `earliest`.
             It leaves no time to post the notice, so announce the dates in `proposed_voting` instead.
@@ -47462,8 +45695,7 @@ components:
       - version
       properties:
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         id:
           type: string
         name:
@@ -47475,29 +45707,15 @@ components:
           type: string
           description: The reference number that was given to the nominee.
         origin:
-          type: string
-          enum:
-          - self_nominated
-          - owners
-          - body
+          $ref: "#/components/schemas/NominationOrigin"
         own_review:
-          type: string
+          $ref: "#/components/schemas/OwnReview"
           description: |-
             Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
             nominee or recommended them. Present only in the list of nominations, and only until the
             data is erased.
-          enum:
-          - not_given
-          - given
-          - barred
         standing:
-          type: string
-          enum:
-          - awaits_consent
-          - in_review
-          - accepted
-          - rejected
-          - withdrawn
+          $ref: "#/components/schemas/NominationStatus"
         version:
           type: integer
           format: int64
@@ -47512,8 +45730,6 @@ components:
       - sex
       - birth
       properties:
-        address:
-          $ref: "#/components/schemas/IgnoredField"
         birth:
           $ref: "#/components/schemas/BirthMonth"
         education:
@@ -47551,9 +45767,8 @@ components:
           description: Résumé (简历).
           maxLength: 5000
         sex:
-          type: string
+          $ref: "#/components/schemas/Sex"
           description: "`male` or `female`."
-          example: female
         statements:
           $ref: "#/components/schemas/StatementAnswers"
         surname:
@@ -47577,20 +45792,11 @@ components:
       - same_name
       properties:
         doubt:
-          type: string
+          $ref: "#/components/schemas/RollDoubt"
           description: How this nomination conflicts with the latest roll. Missing if there is no conflict.
-          enum:
-          - not_on_roll
-          - duplicate
         form_state:
-          type: string
+          $ref: "#/components/schemas/FormState"
           description: How an unchecked form compares with the roll. Missing once it is a nomination.
-          enum:
-          - ready
-          - bulk
-          - unmatched
-          - duplicate
-          - dismissed
         has_other_submission:
           type: boolean
           description: |-
@@ -47615,27 +45821,16 @@ components:
         same_name:
           type: array
           items:
-            type: string
-            enum:
-            - chair
-            - member
-            - supervisor
-            - teller
-            - canvasser
-            - auditor
+            $ref: "#/components/schemas/Role"
           description: |-
             The roles of staff members with the same name as the nominee. The reviewer should check if
             it is the same person.
         seat:
-          type: string
+          $ref: "#/components/schemas/SeatRemark"
           description: |-
             The nominee's history on the current committee, if relevant. `sitting` means that they
             already hold a seat and cannot stand in this by-election. `recalled` and `sold_flat` give
             the reason why they left.
-          enum:
-          - sitting
-          - recalled
-          - sold_flat
     NominationMade:
       type: object
       description: Number and secret of a new nomination. They cannot be shown again.
@@ -47659,52 +45854,33 @@ components:
             The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only
             the nominee should have it.
     NominationOrigin:
-      oneOf:
-      - type: object
-        description: |-
-          A self-nomination (自荐) on paper. The staff member who records it has seen the nominee and
-          an identity document.
-        required:
-        - type
-        properties:
-          type:
-            type: string
-            enum:
-            - self_nominated
-      - type: object
-        description: Recommended by other owners (业主推荐).
-        required:
-        - voters
-        - type
-        properties:
-          type:
-            type: string
-            enum:
-            - owners
-          voters:
-            type: array
-            items:
-              type: integer
-              format: int32
-              minimum: 0
-            description: The recommending voters' numbers on the published roll, in ascending order.
-            maxItems: 1000
-      - type: object
-        description: Recommended by a neighbourhood committee or subdistrict office (居委会、街道推荐).
-        required:
-        - name
-        - type
-        properties:
-          name:
-            type: string
-            description: The name of the committee or office.
-            maxLength: 60
-            minLength: 1
-          type:
-            type: string
-            enum:
-            - body
-      description: The origin of a nomination.
+      type: string
+      enum:
+      - self_nominated
+      - owners
+      - body
+    NominationRejectionReason:
+      type: string
+      enum:
+      - not_an_owner
+      - no_full_capacity
+      - serves_property_company
+      - owes_property_fee
+      - owes_maintenance_fund
+      - illegal_building
+      - dishonest_or_convicted
+      - untrue_statement
+      - conflict_of_office
+      - objection_upheld
+      - local_rule
+    NominationStatus:
+      type: string
+      enum:
+      - awaits_consent
+      - in_review
+      - accepted
+      - rejected
+      - withdrawn
     Nominee:
       type: object
       description: The personal data of a nomination.
@@ -47736,8 +45912,7 @@ components:
         phone:
           type: string
         phone_changed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When staff last added or changed the nominee's phone number on the roll. Present only if
             that was after the nomination or up to 90 days before it, in which case someone else may
@@ -47746,12 +45921,8 @@ components:
           $ref: "#/components/schemas/NomineeRegistration"
           description: Present if the nominee registered as an owner shortly before the nomination.
         removal:
-          type: string
+          $ref: "#/components/schemas/RemovalCause"
           description: Why the chair removed the nominee. Missing unless they were removed.
-          enum:
-          - died
-          - not_on_roll
-          - duplicate
         reviews:
           type: array
           items:
@@ -47773,8 +45944,6 @@ components:
           description: The name as the roll now spells it.
           maxLength: 60
           minLength: 1
-        own_review:
-          $ref: "#/components/schemas/IgnoredField"
         unit:
           $ref: "#/components/schemas/Unit"
           description: A flat that the nominee owns.
@@ -47787,8 +45956,7 @@ components:
       - approved_at
       properties:
         approved_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When it was approved, which is at most 90 days before the nomination.
         approved_by:
           type: string
@@ -47817,8 +45985,7 @@ components:
           type: string
           description: Digest of the notice that this one corrects.
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         delivery:
           type: boolean
           description: Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
@@ -47831,31 +45998,14 @@ components:
             $ref: "#/components/schemas/DroppedPlace"
           description: The places that the chair dropped after the notice was frozen.
         frozen_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         hung:
           $ref: "#/components/schemas/Hung"
           description: Where the notice has been posted so far. Present only for frozen notices.
         id:
           type: string
         kind:
-          type: string
-          enum:
-          - group_formed
-          - roll
-          - draft_rules
-          - candidate_method
-          - call_for_candidates
-          - candidates
-          - meeting
-          - voting_opens
-          - reminder
-          - extension
-          - counting
-          - result
-          - first_committee_meeting
-          - filing
-          - correction
+          $ref: "#/components/schemas/NoticeKind"
         main_place:
           type: string
           description: The place that gets the copy with all attachments. Present only for frozen notices.
@@ -47884,16 +46034,8 @@ components:
         poll:
           type: string
         relayed_by:
-          type: string
+          $ref: "#/components/schemas/Enterer"
           description: Present if staff entered the notice on behalf of another organisation (代录).
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
         warnings:
           type: array
           items:
@@ -47908,12 +46050,6 @@ components:
       - parts
       - places
       properties:
-        delivery:
-          $ref: "#/components/schemas/IgnoredField"
-        dropped_places:
-          $ref: "#/components/schemas/IgnoredField"
-        main_place:
-          $ref: "#/components/schemas/IgnoredField"
         parts:
           type: array
           items:
@@ -47926,14 +46062,45 @@ components:
             type: string
           description: The places where the notice has to be posted, for example `3栋2单元公告栏`.
           maxItems: 500
-        relayed_by:
-          $ref: "#/components/schemas/IgnoredField"
         window:
           oneOf:
           - $ref: "#/components/schemas/Days"
             description: First and last day of the period that the notice is about.
           - type: "null"
       additionalProperties: false
+    NoticeKind:
+      type: string
+      enum:
+      - group_formed
+      - roll
+      - draft_rules
+      - candidate_method
+      - call_for_candidates
+      - candidates
+      - meeting
+      - voting_opens
+      - reminder
+      - extension
+      - counting
+      - result
+      - first_committee_meeting
+      - filing
+      - correction
+    NoticePartName:
+      type: string
+      enum:
+      - title
+      - salutation
+      - legal_basis
+      - matter
+      - time_window
+      - place_and_way
+      - counting_rules
+      - effect_of_silence
+      - objections
+      - annexes
+      - signature
+      - date
     ObjectedBallot:
       type: object
       description: When and how a ballot was cast. The choices on it remain secret.
@@ -47945,25 +46112,15 @@ components:
       - stands
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
             recorded its envelope.
         channel:
-          type: string
-          enum:
-          - electronic
-          - paper
-          - assisted
+          $ref: "#/components/schemas/Channel"
         level:
-          type: string
+          $ref: "#/components/schemas/Identification"
           description: How the voter was identified.
-          enum:
-          - sms
-          - witness
-          - official
-          - digits
         stands:
           type: boolean
           description: Whether the ballot counts. False if it was voided or replaced.
@@ -48002,6 +46159,12 @@ components:
             from this voter was counted.
         voter:
           $ref: "#/components/schemas/RollVoter"
+    ObjectionDecision:
+      type: string
+      enum:
+      - upheld
+      - partly
+      - rejected
     ObjectionListed:
       allOf:
       - $ref: "#/components/schemas/ObjectionShown"
@@ -48015,11 +46178,8 @@ components:
             type: boolean
             description: Whether the objection is unanswered and the objector has added to its text.
           awaiting:
-            type: string
+            $ref: "#/components/schemas/Awaited"
             description: What the result is now waiting for, if anything. Only the response to an answer includes this.
-            enum:
-            - ruling
-            - recount
           late:
             type: boolean
             description: |-
@@ -48073,19 +46233,12 @@ components:
       - name
       properties:
         about:
-          type: string
-          enum:
-          - roll
-          - candidates
-          - notice
-          - ballot
-          - result
+          $ref: "#/components/schemas/ObjectionTopic"
         answer:
           $ref: "#/components/schemas/AnswerShown"
           description: The answer. Missing until the objection is answered.
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         name:
           type: string
           description: The objector's masked name, for example `王**`.
@@ -48093,24 +46246,10 @@ components:
           type: integer
           format: int64
         state:
-          type: string
+          $ref: "#/components/schemas/Phase"
           description: The poll's state when the objection was submitted.
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
         withdrawn_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
             anyway, this field is omitted.
@@ -48123,19 +46262,23 @@ components:
         number:
           type: integer
           format: int64
+    ObjectionTopic:
+      type: string
+      enum:
+      - roll
+      - candidates
+      - notice
+      - ballot
+      - result
     OfAll:
       type: object
       description: Turnout of a whole poll.
       properties:
         coverage:
-          type: string
+          $ref: "#/components/schemas/Coverage"
           description: |-
             Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
             be so many that `turnout` says little, and otherwise `partial`.
-          enum:
-          - unknown
-          - partial
-          - complete
         turnout:
           $ref: "#/components/schemas/Turnout"
           description: The turnout so far. It is missing during voting if the rule set requires it to be hidden.
@@ -48195,6 +46338,20 @@ components:
         name:
           type: string
           description: The name as printed on the ballot.
+    OfferKind:
+      type: string
+      enum:
+      - confirm
+      - no_number
+      - number_of
+      - same_person
+      - names
+      - owner_unknown
+      - word
+      - keep_row
+      - together
+      - drop_row
+      - leave_out
     OfferedAnswer:
       type: object
       description: A predefined answer.
@@ -48228,7 +46385,7 @@ components:
         id:
           type: string
         kind:
-          type: string
+          $ref: "#/components/schemas/OfferKind"
           description: |-
             The effect of the answer.
 
@@ -48243,18 +46400,6 @@ components:
             - `together`: treat the rows as co-owners.
             - `drop_row`: exclude one of several rows for the same flat.
             - `leave_out`: exclude the row.
-          enum:
-          - confirm
-          - no_number
-          - number_of
-          - same_person
-          - names
-          - owner_unknown
-          - word
-          - keep_row
-          - together
-          - drop_row
-          - leave_out
         left_out:
           type: array
           items:
@@ -48292,6 +46437,19 @@ components:
           type: string
           description: The subdistrict office's id.
       additionalProperties: false
+    OfficeEvent:
+      type: string
+      enum:
+      - asked
+      - handed_in
+      - returned
+      - accepted
+      - refused
+    OfficeKind:
+      type: string
+      enum:
+      - street
+      - district
     OfficeUpdate:
       type: object
       description: An office's name, district and address.
@@ -48343,26 +46501,6 @@ components:
         sha256:
           type: string
           description: SHA-256 of the file, hexadecimal.
-    OfflineState:
-      type: object
-      description: The progress of entering envelopes that were received offline.
-      required:
-      - prepared
-      - waiting
-      properties:
-        prepared:
-          type: boolean
-          description: Whether the tellers have prepared the offline form.
-        until:
-          type: string
-          format: date-time
-          description: |-
-            The deadline for entering envelopes. Present only between the end of voting and the opening
-            of the boxes.
-        waiting:
-          type: array
-          items:
-            $ref: "#/components/schemas/EnvelopeWaiting"
     OnRoll:
       type: object
       description: A person whom the roll lists as a right holder of the unit.
@@ -48411,37 +46549,8 @@ components:
           format: date
           description: The deadline (inclusive).
         duty:
-          type: string
+          $ref: "#/components/schemas/Duty"
           description: The kind of duty. More kinds may be added later.
-          enum:
-          - post_result
-          - file_result
-          - report_decision
-          - first_meeting
-          - hand_over
-          - return_papers
-          - fill_seat
-          - file_change
-          - elect_anew
-          - begin_renewal
-          - post_agenda
-          - tell_residents
-          - post_resolutions
-          - regular_meeting
-          - demanded_meeting
-          - vote_on_contract
-          - form_group
-          - answer_petition
-          - post_accounts
-          - answer_issue
-          - enter_offices
-          - sign_contract
-          - change_company_account
-          - notify_company
-          - choose_company
-          - post_rules
-          - post_settlement
-          - follow_decision
         law:
           $ref: "#/components/schemas/Citation"
         subject:
@@ -48499,8 +46608,7 @@ components:
           type: string
           description: The election's fingerprint φ.
         prepared_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         service_key:
           type: boolean
           description: Whether the service is the poll's trustee.
@@ -48524,6 +46632,13 @@ components:
             the ballot.
         paper:
           $ref: "#/components/schemas/Votes"
+    OrderDoubtKind:
+      type: string
+      enum:
+      - unknown_character
+      - unknown_sequence
+      - same_strokes
+      - same_name
     OrderRule:
       type: string
       description: A rule for the order of candidates.
@@ -48564,8 +46679,7 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         by:
           type: string
           description: The account that made the decision.
@@ -48635,24 +46749,14 @@ components:
       - reason
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         due:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When the period would have ended. Missing if the rule set has no holiday calendar for that
             year.
         period:
-          type: string
-          enum:
-          - roll
-          - candidates
-          - notice
-          - vote_window
-          - result_publish
-          - result_comment
-          - filing
+          $ref: "#/components/schemas/LegalPeriod"
         reason:
           type: string
           description: The chair's reason.
@@ -48738,20 +46842,7 @@ components:
           type: integer
           minimum: 0
         state:
-          type: string
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
+          $ref: "#/components/schemas/Phase"
         title:
           type: string
         took_part:
@@ -48794,11 +46885,9 @@ components:
           type: string
           description: The staff's answer.
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         decided_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         due_on:
           type: string
           format: date
@@ -48812,12 +46901,7 @@ components:
           type: boolean
           description: True if it was submitted by a signed-in owner, and missing otherwise.
         state:
-          type: string
-          enum:
-          - open
-          - confirmed
-          - rejected
-          - withdrawn
+          $ref: "#/components/schemas/ClaimStatus"
         unit:
           $ref: "#/components/schemas/Unit"
     OwnCodeRequest:
@@ -48878,10 +46962,15 @@ components:
       - withdrawn
       - text
       - signed_in
+      - held_replies
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
+        held_replies:
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldReply"
+          description: The replies that are not public yet.
         list:
           type: string
           description: The id of the consultation, if the issue is an objection to one.
@@ -48897,11 +46986,7 @@ components:
           type: boolean
           description: False if somebody typed the owner's name and number without signing in.
         state:
-          type: string
-          enum:
-          - new
-          - open
-          - closed
+          $ref: "#/components/schemas/IssueState"
         summary:
           type: string
           description: The staff's summary. Missing until they accept the issue.
@@ -48940,8 +47025,7 @@ components:
             - "null"
             minimum: 0
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the owner signed.
         choices:
           type: array
@@ -48958,23 +47042,10 @@ components:
         marks:
           type: array
           items:
-            type: string
-            enum:
-            - changed_number
-            - kept_over_changed_number
-            - replaces_own_line
-            - replaces_entered_line
-            - entered_late
-            - entered_again
-            - remembered
+            $ref: "#/components/schemas/LineMark"
           description: "`kept_over_changed_number`: a response from a changed phone number did not replace this one."
         way:
-          type: string
-          enum:
-          - phone
-          - door
-          - paper
-          - mandate
+          $ref: "#/components/schemas/ResponseMethod"
         withdrawn:
           type: boolean
     OwnList:
@@ -49039,8 +47110,7 @@ components:
       - version
       properties:
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the form was received.
         dismissal:
           type: string
@@ -49063,35 +47133,13 @@ components:
         reasons:
           type: array
           items:
-            type: string
-            enum:
-            - not_an_owner
-            - no_full_capacity
-            - serves_property_company
-            - owes_property_fee
-            - owes_maintenance_fund
-            - illegal_building
-            - dishonest_or_convicted
-            - untrue_statement
-            - conflict_of_office
-            - objection_upheld
-            - local_rule
+            $ref: "#/components/schemas/NominationRejectionReason"
           description: Reasons for a rejection.
         removal:
-          type: string
+          $ref: "#/components/schemas/RemovalCause"
           description: Why the chair removed the nominee. Missing unless they were removed.
-          enum:
-          - died
-          - not_on_roll
-          - duplicate
         standing:
-          type: string
-          enum:
-          - awaits_consent
-          - in_review
-          - accepted
-          - rejected
-          - withdrawn
+          $ref: "#/components/schemas/NominationStatus"
         stays_on_ballot:
           type: boolean
           description: |-
@@ -49111,21 +47159,14 @@ components:
       - created_at
       properties:
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         poll:
           type: string
           description: The poll's id.
         poll_title:
           type: string
         standing:
-          type: string
-          enum:
-          - awaits_consent
-          - in_review
-          - accepted
-          - rejected
-          - withdrawn
+          $ref: "#/components/schemas/NominationStatus"
     OwnObjection:
       type: object
       description: An objection to a poll, as the objector sees it.
@@ -49140,25 +47181,14 @@ components:
       - signed_in
       properties:
         about:
-          type: string
-          enum:
-          - roll
-          - candidates
-          - notice
-          - ballot
-          - result
+          $ref: "#/components/schemas/ObjectionTopic"
         answer:
           type: string
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         decision:
-          type: string
+          $ref: "#/components/schemas/ObjectionDecision"
           description: The decision. This field and `answer` are missing until the objection is answered.
-          enum:
-          - upheld
-          - partly
-          - rejected
         number:
           type: integer
           format: int64
@@ -49221,12 +47251,10 @@ components:
           type: string
           description: The phone number of the poll's contact.
         due:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The deadline for staff to visit or call. Present only in the states `waiting` and `ready`.
         issued_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When the latest paper ballot was handed over or posted. Shown only to a signed-in owner, in
             the state `delivered`.
@@ -49234,28 +47262,20 @@ components:
           type: string
           description: The poll's id.
         since:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         state:
-          type: string
-          enum:
-          - waiting
-          - ready
-          - delivered
-          - sent
-          - closed
-          - expired
+          $ref: "#/components/schemas/RequestState"
         voting_over:
           type: boolean
           description: Whether voting has ended or was cancelled.
         way:
-          type: string
-          enum:
-          - slip
-          - paper
-          - sms
-          - post
-          - proxy
+          $ref: "#/components/schemas/RequestedMethod"
+    OwnReview:
+      type: string
+      enum:
+      - not_given
+      - given
+      - barred
     OwnShare:
       type: object
       description: A voter's estimated share of the cost of a proposal or an offer.
@@ -49317,23 +47337,17 @@ components:
           description: The area in 0.01 m².
           minimum: 0
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the owner signed or withdrew.
         units:
           type: array
           items:
             $ref: "#/components/schemas/Address"
         way:
-          type: string
+          $ref: "#/components/schemas/ResponseMethod"
           description: |-
             How it was collected. `phone` means that the owner sent it; otherwise the initiator entered
             it.
-          enum:
-          - phone
-          - door
-          - paper
-          - mandate
     OwnUnitShare:
       allOf:
       - $ref: "#/components/schemas/Address"
@@ -49420,18 +47434,15 @@ components:
       - again_at
       properties:
         again_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The earliest time at which the code can be resent. It can be resent only once.
         challenge:
           type: string
           description: Identifies this request. Send it back together with the code.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         limited_until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When to try again, if no code was sent because the phone number has reached its limit.
             Present only if the `yepiao_owner` cookie remembers this owner.
@@ -49449,7 +47460,8 @@ components:
           - "null"
           description: |-
             The ID number as written on the document. If omitted, the right holder with this name keeps
-            their ID number. Only a keyed digest and the last four characters are stored.
+            their ID number. Another number counts as a sale, so the phone numbers are not kept. Only a
+            keyed digest and the last four characters are stored.
           maxLength: 40
         is_deceased:
           type:
@@ -49529,8 +47541,7 @@ components:
           type: string
           description: The owner's masked number. Missing if the roll has none.
         phone_changed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the phone number was last changed or added after the community's first roll.
         polls:
           type: array
@@ -49565,8 +47576,7 @@ components:
           $ref: "#/components/schemas/AdvanceCheck"
           description: The in-person check with which the owner signed in, if they did not use a code.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         id:
           type: string
           description: An id that distinguishes owners who share a browser.
@@ -49721,13 +47731,8 @@ components:
           description: The stairwell (单元), if the unit is in one.
         use:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/UnitUse"
             description: The default is `residential`, unless the address indicates another use.
-            enum:
-            - residential
-            - shop
-            - parking
-            - storage
           - type: "null"
       additionalProperties: false
     OwnerRows:
@@ -49823,17 +47828,7 @@ components:
                 facets:
                   type: array
                   items:
-                    type: string
-                    enum:
-                    - use
-                    - area
-                    - area_basis
-                    - certificate
-                    - holders
-                    - share
-                    - developer
-                    - representative
-                    - guardian
+                    $ref: "#/components/schemas/RollFacet"
                   description: The names of the unit's properties that changed.
             description: How a unit changed between two versions of the roll.
           description: The items, in a fixed order.
@@ -49911,12 +47906,7 @@ components:
                   format: int64
                   minimum: 0
                 use:
-                  type: string
-                  enum:
-                  - residential
-                  - shop
-                  - parking
-                  - storage
+                  $ref: "#/components/schemas/UnitUse"
             description: A unit with its shares.
           description: The items, in a fixed order.
         next:
@@ -50044,10 +48034,7 @@ components:
           maxLength: 300
           minLength: 1
         method:
-          type: string
-          enum:
-          - independent
-          - read_aloud
+          $ref: "#/components/schemas/CountMethod"
       additionalProperties: false
     PaperDraftKey:
       type: object
@@ -50063,13 +48050,10 @@ components:
           type: string
           description: 32 random bytes in hexadecimal.
         method:
-          type: string
+          $ref: "#/components/schemas/CountMethod"
           description: |-
             The method to count with: that of any submitted totals, or else your choice, or else a
             colleague's. The default is `read_aloud`, and `independent` for a recount.
-          enum:
-          - independent
-          - read_aloud
         typist:
           $ref: "#/components/schemas/PaperTypist"
     PaperIssued:
@@ -50123,18 +48107,8 @@ components:
           $ref: "#/components/schemas/Address"
           description: The address in `room`, split into its components.
         because:
-          type: string
+          $ref: "#/components/schemas/InvalidReason"
           description: Why the paper ballot is invalid.
-          enum:
-          - unsigned
-          - not_the_voter
-          - torn
-          - spoiled
-          - other
-          - late
-          - replaced
-          - voted_electronically
-          - voted_on_paper
         number:
           type: integer
           format: int64
@@ -50145,14 +48119,7 @@ components:
           type: string
           description: "The serial on the envelope: `ABCD-EFGH`."
         state:
-          type: string
-          enum:
-          - unused
-          - issued
-          - handed_over
-          - valid
-          - void
-          - duplicate
+          $ref: "#/components/schemas/PaperState"
     PaperPartner:
       type: object
       description: A colleague who may count. Once one of them has entered totals, the others are not listed.
@@ -50207,27 +48174,13 @@ components:
           $ref: "#/components/schemas/Address"
           description: The same flat as `room`, as a structured address.
         because:
-          type: string
+          $ref: "#/components/schemas/InvalidReason"
           description: Why the paper ballot is not valid.
-          enum:
-          - unsigned
-          - not_the_voter
-          - torn
-          - spoiled
-          - other
-          - late
-          - replaced
-          - voted_electronically
-          - voted_on_paper
         fate:
-          type: string
+          $ref: "#/components/schemas/PaperStatus"
           description: |-
             `valid` (the paper ballot is counted), `void` (it is not counted) or `duplicate` (the
             envelope stays sealed).
-          enum:
-          - valid
-          - void
-          - duplicate
         needs_attention:
           type: boolean
           description: |-
@@ -50265,8 +48218,7 @@ components:
       - reason
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         by:
           type: string
           description: The teller who restarted the count.
@@ -50292,6 +48244,21 @@ components:
         sheet:
           type: string
           description: The hexadecimal SHA-256 of `paper.json`, as recorded in the public log.
+    PaperState:
+      type: string
+      enum:
+      - unused
+      - issued
+      - handed_over
+      - valid
+      - void
+      - duplicate
+    PaperStatus:
+      type: string
+      enum:
+      - valid
+      - void
+      - duplicate
     PaperTally:
       type: object
       description: The totals of one teller.
@@ -50301,13 +48268,10 @@ components:
       properties:
         method:
           oneOf:
-          - type: string
+          - $ref: "#/components/schemas/CountMethod"
             description: |-
               Send `read_aloud` if one teller read the ballots aloud while the other typed them. Whoever
               may confirm your totals then gets your draft key. The default is `independent`.
-            enum:
-            - independent
-            - read_aloud
           - type: "null"
         pile:
           $ref: "#/components/schemas/PaperPile"
@@ -50326,8 +48290,7 @@ components:
       - entered
       properties:
         entered:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         name:
           type: string
     PaperTotals:
@@ -50425,13 +48388,10 @@ components:
             The tellers who have entered totals in this round. The totals stay hidden until both tellers
             agree.
         method:
-          type: string
+          $ref: "#/components/schemas/CountMethod"
           description: |-
             How this round is counted, once somebody has entered totals. It is `read_aloud` if either
             teller said so.
-          enum:
-          - independent
-          - read_aloud
         own_outstanding:
           type: integer
           format: int64
@@ -50439,13 +48399,10 @@ components:
             How many unreturned ballots the caller gave out, and therefore cannot receive. Only
             `GET …/papers` includes it, and only if there are any.
         own_step:
-          type: string
+          $ref: "#/components/schemas/CountStep"
           description: |-
             The caller's last step in this round: `entered` the totals, or `uploaded` the signed sheet.
             Only `GET …/papers` includes it.
-          enum:
-          - entered
-          - uploaded
         partners:
           type: array
           items:
@@ -50475,8 +48432,7 @@ components:
           type: string
           description: SHA-256 of the scan of the signed sheet, hexadecimal.
         sealed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the sheet was sealed.
         set_aside:
           type: array
@@ -50518,15 +48474,13 @@ components:
       - voters
       properties:
         published_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the result was published.
         took_part:
           $ref: "#/components/schemas/Weights"
           description: The number of participants and their total area in 0.01 m², as stated on the certificate.
         until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The deadline for objections to the result. The list is removed once the result is final.
         voters:
           $ref: "#/components/schemas/Page_RollVoter"
@@ -50542,11 +48496,9 @@ components:
       - lacks_photos
       properties:
         began:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         ends:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the period ends (exclusive).
         lacks_holidays_of:
           type: integer
@@ -50567,15 +48519,7 @@ components:
         name:
           $ref: "#/components/schemas/Words"
         period:
-          type: string
-          enum:
-          - roll
-          - candidates
-          - notice
-          - vote_window
-          - result_publish
-          - result_comment
-          - filing
+          $ref: "#/components/schemas/LegalPeriod"
         waits_for_notice:
           type: boolean
           description: |-
@@ -50637,8 +48581,7 @@ components:
             The id of the newest cancelled poll for this petition. Present only if there is no
             `answering_poll`.
         closes_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the petition expires, unless it is submitted earlier.
         days_late:
           type: integer
@@ -50656,8 +48599,7 @@ components:
           $ref: "#/components/schemas/Counted"
           description: The number and area of all owners when the petition began.
         handed_in_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         has_roll:
           type: boolean
           description: |-
@@ -50666,14 +48608,9 @@ components:
         id:
           type: string
         kind:
-          type: string
-          enum:
-          - meeting
-          - recall
-          - first_meeting
+          $ref: "#/components/schemas/PetitionKind"
         opened_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         reached:
           type: boolean
           description: |-
@@ -50698,12 +48635,7 @@ components:
             had already signed.
           minimum: 0
         state:
-          type: string
-          enum:
-          - open
-          - handed_in
-          - abandoned
-          - lapsed
+          $ref: "#/components/schemas/PetitionState"
         taken_down:
           $ref: "#/components/schemas/TakeDownMark"
           description: Present if a supervisor or the operator took the text down.
@@ -50792,6 +48724,12 @@ components:
         street_office:
           $ref: "#/components/schemas/SupervisingOffice"
           description: The office to submit the signatures to. Missing if the community has no subdistrict office.
+    PetitionKind:
+      type: string
+      enum:
+      - meeting
+      - recall
+      - first_meeting
     PetitionPass:
       type: object
       description: The pass of a signer or of an initiator.
@@ -50800,8 +48738,7 @@ components:
       - expires_at
       properties:
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         secret:
           type: string
           description: Send this value in the header `Yepiao-Secret`.
@@ -50813,8 +48750,7 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the supervisor last read the names.
         name:
           type: string
@@ -50838,8 +48774,7 @@ components:
           description: The area in 0.01 m². 0 if it is withheld.
           minimum: 0
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the owner signed.
         checked_in_person:
           type: boolean
@@ -50877,12 +48812,14 @@ components:
             All of the voter's flats, or only the flat that was entered if the petition's
             `area_is_withheld` is true.
         way:
-          type: string
-          enum:
-          - phone
-          - door
-          - paper
-          - mandate
+          $ref: "#/components/schemas/ResponseMethod"
+    PetitionState:
+      type: string
+      enum:
+      - open
+      - handed_in
+      - abandoned
+      - lapsed
     PetitionTerms:
       type: object
       description: The current threshold for one kind of petition in this community.
@@ -50891,11 +48828,7 @@ components:
       - threshold
       properties:
         kind:
-          type: string
-          enum:
-          - meeting
-          - recall
-          - first_meeting
+          $ref: "#/components/schemas/PetitionKind"
         threshold:
           $ref: "#/components/schemas/PetitionThreshold"
     PetitionThreshold:
@@ -50913,12 +48846,8 @@ components:
         citation:
           $ref: "#/components/schemas/Citation"
         of:
-          type: string
+          $ref: "#/components/schemas/DutyMeasure"
           description: "The measure that must reach the threshold: people only, both people and area, or either one."
-          enum:
-          - people
-          - both
-          - either
         people:
           type: integer
           format: int64
@@ -50976,6 +48905,27 @@ components:
         owner:
           $ref: "#/components/schemas/Petitioner"
       additionalProperties: false
+    Phase:
+      type: string
+      enum:
+      - draft
+      - roll_published
+      - nominating
+      - candidates_published
+      - announced
+      - open
+      - closed
+      - counted
+      - published
+      - final
+      - filed
+      - cancelled
+    PhoneLaw:
+      type: string
+      enum:
+      - allowed
+      - platform_reported
+      - platform
     PhotoKept:
       type: object
       description: A stored photo.
@@ -51026,15 +48976,8 @@ components:
           type: boolean
           description: Whether the rule `non_response` must not be `follows_majority`.
         formerly_unsupported_as:
-          type: string
+          $ref: "#/components/schemas/UnsupportedPlace"
           description: The `unsupported_place` that communities here stored before the place was supported.
-          enum:
-          - guangzhou
-          - hangzhou
-          - nanjing
-          - shenzhen
-          - sichuan
-          - wuhan
         id:
           type: string
           example: jilin-changchun
@@ -51060,15 +49003,8 @@ components:
         tellers:
           $ref: "#/components/schemas/PlaceTellers"
         unsupported_place:
-          type: string
+          $ref: "#/components/schemas/UnsupportedPlace"
           description: The value for the `unsupported_place` of a community here, unless the place is supported.
-          enum:
-          - guangzhou
-          - hangzhou
-          - nanjing
-          - shenzhen
-          - sichuan
-          - wuhan
         unusual:
           $ref: "#/components/schemas/Words"
           description: Anything else that can invalidate a poll, with its articles.
@@ -51080,11 +49016,8 @@ components:
       - text
       properties:
         law:
-          type: string
+          $ref: "#/components/schemas/BallotLaw"
           description: "`signed` if the law asks for named (记名) or real-name (实名) votes."
-          enum:
-          - secret
-          - signed
         text:
           $ref: "#/components/schemas/Words"
           description: An explanation for staff, with its articles and their dates.
@@ -51100,14 +49033,10 @@ components:
           type: boolean
           description: Whether Yepiao accepts votes by phone, with or without a warning.
         law:
-          type: string
+          $ref: "#/components/schemas/PhoneLaw"
           description: |-
             `platform` if the law prescribes the official platform, and `platform_reported` if only a
             secondary source says so.
-          enum:
-          - allowed
-          - platform_reported
-          - platform
         text:
           $ref: "#/components/schemas/Words"
           description: An explanation for staff, with its articles and their dates.
@@ -51185,20 +49114,7 @@ components:
           type: boolean
           description: Whether the dates may still change, because the rule set has no holiday calendar for them.
         state:
-          type: string
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
+          $ref: "#/components/schemas/Phase"
         until:
           type: string
           format: date
@@ -51224,6 +49140,11 @@ components:
               $ref: "#/components/schemas/WarningShown"
             description: Warnings to check before anything is printed.
       description: A poll as shown to staff.
+    PollChange:
+      type: string
+      enum:
+      - cancelled
+      - delayed
     PollContact:
       type: object
       description: |-
@@ -51278,8 +49199,7 @@ components:
       - added_at
       properties:
         added_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         after_filing:
           type: boolean
           description: |-
@@ -51294,11 +49214,8 @@ components:
         id:
           type: string
         media:
-          type: string
+          $ref: "#/components/schemas/StoredMediaType"
           description: "`image/jpeg` or `application/pdf`."
-          enum:
-          - image/jpeg
-          - application/pdf
         outdated:
           type: boolean
           description: |-
@@ -51360,13 +49277,10 @@ components:
             enum:
             - committee
           vote:
-            type: string
+            $ref: "#/components/schemas/CommitteeVote"
             description: |-
               With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark
               each one 同意, 反对 or 弃权.
-            enum:
-            - up_to_seats
-            - each
       - type: object
         description: A question on any other matter. The possible answers are 同意, 反对 and 弃权.
         required:
@@ -51385,33 +49299,17 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/Annex"
-          effective_meaning:
-            $ref: "#/components/schemas/ItemMeaning"
-            description: The same as `meaning`, with defaults filled in for missing fields.
           majority:
-            type: string
+            $ref: "#/components/schemas/Majority"
             description: |-
               The majority required among participants, both by number of voters and by area.
               `ordinary`: more than half; `special`: at least three quarters.
-            enum:
-            - ordinary
-            - special
           meaning:
             $ref: "#/components/schemas/ItemMeaning"
-            description: The item's effect, as explicitly set by staff.
+            description: The item's effect.
           subject:
-            type: string
+            $ref: "#/components/schemas/ItemSubject"
             description: "The subject: one of the nine listed in 民法典 article 278."
-            enum:
-            - rules_of_procedure
-            - management_rules
-            - committee
-            - property_company
-            - use_of_fund
-            - raising_of_fund
-            - rebuilding
-            - common_parts
-            - other_major
           text:
             type: string
           title:
@@ -51441,20 +49339,14 @@ components:
             items:
               type: string
             description: The headings under which the offers are compared.
-          effective_meaning:
-            $ref: "#/components/schemas/ItemMeaning"
-            description: The same as `meaning`, with defaults filled in for missing fields.
           majority:
-            type: string
+            $ref: "#/components/schemas/Majority"
             description: |-
               The majority that an offer needs among participants, both by number of voters and by
               area.
-            enum:
-            - ordinary
-            - special
           meaning:
             $ref: "#/components/schemas/ItemMeaning"
-            description: The item's effect, as explicitly set by staff.
+            description: The item's effect.
           offers:
             type: array
             items:
@@ -51463,18 +49355,8 @@ components:
               The offers in the order entered. From the announcement on, they are in the order drawn
               with `offer_seed`.
           subject:
-            type: string
+            $ref: "#/components/schemas/ItemSubject"
             description: "The subject: one of the nine listed in 民法典 article 278."
-            enum:
-            - rules_of_procedure
-            - management_rules
-            - committee
-            - property_company
-            - use_of_fund
-            - raising_of_fund
-            - rebuilding
-            - common_parts
-            - other_major
           text:
             type: string
           title:
@@ -51485,6 +49367,12 @@ components:
             enum:
             - choice
       description: A question of a poll.
+    PollPurpose:
+      type: string
+      enum:
+      - recall
+      - by_election
+      - renewal
     PollResult:
       type: object
       description: The result of a poll.
@@ -51511,25 +49399,20 @@ components:
             The positions of the annulled items, starting at 0. They keep their figures in `certified`,
             but decide nothing.
         awaiting:
-          type: string
+          $ref: "#/components/schemas/Awaited"
           description: What must happen before the result can become final.
-          enum:
-          - ruling
-          - recount
         certificate_digest:
           type: string
           description: SHA-256 of `certificate.jws`, as on the notice of the result.
         certified:
           $ref: "#/components/schemas/Certificate"
         comments_until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             The deadline for objections. After it, the result becomes final automatically if all
             objections are answered.
         counted_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         disclosure:
           $ref: "#/components/schemas/ResultDisclosure"
         headline_warning:
@@ -51566,8 +49449,7 @@ components:
           type: string
           description: The poll's id.
         published_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the result was published (公示).
         record_digest:
           type: string
@@ -51583,21 +49465,8 @@ components:
             Present for the current result if the rule `non_response` is `follows_majority`, until the
             poll's personal data is erased.
         state:
-          type: string
+          $ref: "#/components/schemas/Phase"
           description: "`counted`, `published`, `final` or `filed`."
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
         superseded_by:
           type: string
           description: SHA-256 of the current certificate, if you asked for an original that has been replaced.
@@ -51664,21 +49533,8 @@ components:
             Whether voting failed to open at the announced time, or will not open automatically because
             the meeting notice was posted late.
         state:
-          type: string
+          $ref: "#/components/schemas/Phase"
           description: The poll's state.
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
         stops:
           type: array
           items:
@@ -51744,13 +49600,10 @@ components:
             $ref: "#/components/schemas/Annex"
           description: The attachments of the whole poll.
         ballot:
-          type: string
+          $ref: "#/components/schemas/BallotKind"
           description: |-
             `signed` if the paper ballots show the flat and the owner's signature (记名). Missing if they
             are secret.
-          enum:
-          - secret
-          - signed
         began_from:
           type: string
           description: The id of the poll from which this poll's settings were copied.
@@ -51766,18 +49619,10 @@ components:
           $ref: "#/components/schemas/PollContact"
           description: The contact person whom owners can ask for help. Missing until it is set.
         convener:
-          type: string
+          $ref: "#/components/schemas/Convener"
           description: Who convenes the meeting and signs its notices.
-          enum:
-          - preparatory_group
-          - owners_committee
-          - renewal_group
-          - management_board
-          - residents_committee
-          - street_office
         created_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         decided_nothing:
           type: boolean
           description: |-
@@ -51831,18 +49676,10 @@ components:
           type: boolean
           description: Whether local law requires each flat's choice to be posted from the signed ballots.
         relayed_by:
-          type: string
+          $ref: "#/components/schemas/Enterer"
           description: |-
             The role that runs the poll on the convener's behalf (代录), if it does not represent the
             convener.
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
         revote_of:
           type: string
           description: If this is a re-vote, the id of the poll that ended in a tie.
@@ -51863,20 +49700,7 @@ components:
             The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is
             public.
         state:
-          type: string
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
+          $ref: "#/components/schemas/Phase"
         state_name:
           $ref: "#/components/schemas/Words"
         struck:
@@ -51899,8 +49723,7 @@ components:
           type: string
           description: SHA-256 of the file, hexadecimal.
         time:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The time certified by the time-stamping authority.
     PollTimeStamps:
       type: object
@@ -51923,11 +49746,8 @@ components:
       - tasks
       properties:
         ballot:
-          type: string
+          $ref: "#/components/schemas/BallotKind"
           description: "`signed` if the poll uses signed paper ballots (记名). Missing if its ballots are secret."
-          enum:
-          - secret
-          - signed
         decided_nothing:
           type: boolean
           description: |-
@@ -51944,21 +49764,8 @@ components:
           type: string
           description: The poll's id.
         state:
-          type: string
+          $ref: "#/components/schemas/Phase"
           description: The poll's state.
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
         tasks:
           type: array
           items:
@@ -51966,8 +49773,7 @@ components:
         title:
           type: string
         until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the current legal period or the nomination period ends.
     Possession:
       type: object
@@ -52003,8 +49809,7 @@ components:
       - photo
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         id:
           type: string
         photo:
@@ -52013,17 +49818,18 @@ components:
         place:
           type: string
         recorded_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         recorded_by:
           type: string
           description: The account that created this record.
         seen:
-          type: string
-          enum:
-          - hangs
-          - gone
-          - taken_down
+          $ref: "#/components/schemas/PostingSeen"
+    PostingSeen:
+      type: string
+      enum:
+      - hangs
+      - gone
+      - taken_down
     Problem:
       type: object
       description: The body of every error response (RFC 9457).
@@ -52054,8 +49860,7 @@ components:
           type: string
           description: The request id. The operator needs it to find the request in the log.
         latest:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The latest allowed time. Present only if a time was rejected as too late.
         status:
           type: integer
@@ -52152,11 +49957,9 @@ components:
       - closes
       properties:
         closes:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         opens:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
     ProxyAuthority:
       type: object
       description: The scope and expiry of a proxy's authority.
@@ -52174,8 +49977,7 @@ components:
             minimum: 0
           description: The positions of the items on which the agent may vote, starting at 0.
         until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
     PublicChange:
       type: object
       required:
@@ -52257,8 +50059,7 @@ components:
       - links
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the issue was raised.
         due:
           type: string
@@ -52268,6 +50069,11 @@ components:
           type: string
           format: date
           description: The deadline that the issue had when it was raised. Present only if staff have changed it.
+        held_replies:
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldReply"
+          description: The texts of the replies that await approval. Present only if you send the issue's secret.
         links:
           type: array
           items:
@@ -52282,13 +50088,8 @@ components:
         overdue:
           type: boolean
         party:
-          type: string
+          $ref: "#/components/schemas/IssueParty"
           description: The responsible party. Missing while the issue is `new`.
-          enum:
-          - party_branch
-          - residents_committee
-          - owners_committee
-          - property_company
         past_first_due:
           type: boolean
           description: |-
@@ -52300,14 +50101,10 @@ components:
             $ref: "#/components/schemas/IssueReply"
           description: Progress reports and answers, oldest first.
         state:
-          type: string
+          $ref: "#/components/schemas/IssueState"
           description: |-
             `new` until staff accept the issue. An objection to a consultation is unresolved until it is
             `closed`.
-          enum:
-          - new
-          - open
-          - closed
         summary:
           type: string
           description: A summary written by staff. Missing while the issue is `new`.
@@ -52315,8 +50112,7 @@ components:
           $ref: "#/components/schemas/TakeDownMark"
           description: Present if staff have replaced the summary.
         withdrawn_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
             `party` if it was never accepted.
@@ -52343,8 +50139,7 @@ components:
               - links
               properties:
                 at:
-                  type: string
-                  format: date-time
+                  $ref: "#/components/schemas/DateTime"
                   description: When the issue was raised.
                 due:
                   type: string
@@ -52354,6 +50149,11 @@ components:
                   type: string
                   format: date
                   description: The deadline that the issue had when it was raised. Present only if staff have changed it.
+                held_replies:
+                  type: array
+                  items:
+                    $ref: "#/components/schemas/HeldReply"
+                  description: The texts of the replies that await approval. Present only if you send the issue's secret.
                 links:
                   type: array
                   items:
@@ -52368,13 +50168,8 @@ components:
                 overdue:
                   type: boolean
                 party:
-                  type: string
+                  $ref: "#/components/schemas/IssueParty"
                   description: The responsible party. Missing while the issue is `new`.
-                  enum:
-                  - party_branch
-                  - residents_committee
-                  - owners_committee
-                  - property_company
                 past_first_due:
                   type: boolean
                   description: |-
@@ -52386,14 +50181,10 @@ components:
                     $ref: "#/components/schemas/IssueReply"
                   description: Progress reports and answers, oldest first.
                 state:
-                  type: string
+                  $ref: "#/components/schemas/IssueState"
                   description: |-
                     `new` until staff accept the issue. An objection to a consultation is unresolved until it is
                     `closed`.
-                  enum:
-                  - new
-                  - open
-                  - closed
                 summary:
                   type: string
                   description: A summary written by staff. Missing while the issue is `new`.
@@ -52401,8 +50192,7 @@ components:
                   $ref: "#/components/schemas/TakeDownMark"
                   description: Present if staff have replaced the summary.
                 withdrawn_at:
-                  type: string
-                  format: date-time
+                  $ref: "#/components/schemas/DateTime"
                   description: |-
                     When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
                     `party` if it was never accepted.
@@ -52442,8 +50232,7 @@ components:
             $ref: "#/components/schemas/ListFloorShare"
           description: The floors with at least one paying flat, lowest first.
         saved_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
     PublicMember:
       type: object
       required:
@@ -52458,11 +50247,7 @@ components:
         name:
           type: string
         office:
-          type: string
-          enum:
-          - director
-          - deputy
-          - member
+          $ref: "#/components/schemas/CommitteeOffice"
         photo:
           type: string
           description: The URL of the photo that was published for the election.
@@ -52495,28 +50280,11 @@ components:
             $ref: "#/components/schemas/DroppedPlace"
           description: The places that the chair dropped after the notice was frozen.
         frozen_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         hung:
           $ref: "#/components/schemas/Hung"
         kind:
-          type: string
-          enum:
-          - group_formed
-          - roll
-          - draft_rules
-          - candidate_method
-          - call_for_candidates
-          - candidates
-          - meeting
-          - voting_opens
-          - reminder
-          - extension
-          - counting
-          - result
-          - first_committee_meeting
-          - filing
-          - correction
+          $ref: "#/components/schemas/NoticeKind"
         names:
           type: array
           items:
@@ -52534,18 +50302,10 @@ components:
         poll:
           type: string
         relayed_by:
-          type: string
+          $ref: "#/components/schemas/Enterer"
           description: |-
             Present if the community's staff signed the notice on behalf of another organisation, or
             jointly with one (代录).
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
         window:
           $ref: "#/components/schemas/Days"
     PublicPetitions:
@@ -52631,8 +50391,7 @@ components:
               Whether the voting period ended before voting was opened. The state stays `announced` until
               the poll is cancelled.
           nomination_ends:
-            type: string
-            format: date-time
+            $ref: "#/components/schemas/DateTime"
             description: |-
               The nomination deadline that was announced to owners. Present only in the states
               `roll_published` and `nominating`. Even after this deadline, nominations are accepted until
@@ -52645,8 +50404,7 @@ components:
             - restricted
             - erased
           record_public_until:
-            type: string
-            format: date-time
+            $ref: "#/components/schemas/DateTime"
             description: The time until which the record is public. Missing until the poll is final or cancelled.
           rehearsal:
             type: boolean
@@ -52777,18 +50535,9 @@ components:
       - by
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         by:
-          type: string
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
+          $ref: "#/components/schemas/Enterer"
     QuestionRow:
       allOf:
       - $ref: "#/components/schemas/At"
@@ -52835,7 +50584,9 @@ components:
           description: The issue's number. Replies are published under it.
         secret:
           type: string
-          description: Send it in the `Yepiao-Secret` header to add photos. It cannot be shown again.
+          description: |-
+            Send it in the `Yepiao-Secret` header to add photos, and to read replies that are not public
+            yet. It cannot be shown again.
     Reason:
       type: object
       description: Why a row needs a decision.
@@ -52882,78 +50633,6 @@ components:
         tracker:
           type: string
           description: "The tracker (查票码): the ballot's SHA-256 digest, encoded in base64."
-    RecordCodeSent:
-      type: object
-      description: |-
-        The response to a request for a code. It does not reveal whether the roll has a phone number for
-        this person.
-      required:
-      - challenge
-      - expires_at
-      properties:
-        challenge:
-          type: string
-          description: The client has to send this value back together with the code.
-        expires_at:
-          type: string
-          format: date-time
-        sms_unavailable:
-          $ref: "#/components/schemas/SmsUnavailable"
-    RecordPass:
-      type: object
-      description: A token that lets an owner download one poll's record.
-      required:
-      - secret
-      - expires_at
-      properties:
-        expires_at:
-          type: string
-          format: date-time
-        secret:
-          type: string
-          description: Send this value in the header `Yepiao-Secret`.
-    RecordReader:
-      type: object
-      description: An owner who requests access to a record.
-      required:
-      - unit
-      - name
-      properties:
-        name:
-          type: string
-          description: The name as written on the roll.
-          example: 王小明
-          maxLength: 60
-          minLength: 1
-        unit:
-          $ref: "#/components/schemas/Unit"
-      additionalProperties: false
-    RecordReaderProof:
-      type: object
-      description: An owner's identity and the SMS code that they received.
-      required:
-      - unit
-      - name
-      - challenge
-      - code
-      properties:
-        challenge:
-          type: string
-          description: The `challenge` returned when the code was requested.
-          maxLength: 100
-        code:
-          type: string
-          description: The six-digit code from the SMS.
-          maxLength: 20
-        name:
-          type: string
-          description: The name as written on the roll.
-          example: 王小明
-          maxLength: 60
-          minLength: 1
-        unit:
-          $ref: "#/components/schemas/Unit"
-      additionalProperties: false
     Referred:
       type: object
       description: A link to the real-name service's page.
@@ -52965,8 +50644,7 @@ components:
           type: string
           description: The external service's URL, which the voter opens.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the reference in the URL expires.
     RejectedEnvelope:
       type: object
@@ -52985,17 +50663,7 @@ components:
           $ref: "#/components/schemas/Address"
           description: The same flat as `room`, as a structured address.
         because:
-          type: string
-          enum:
-          - unsigned
-          - not_the_voter
-          - torn
-          - spoiled
-          - other
-          - late
-          - replaced
-          - voted_electronically
-          - voted_on_paper
+          $ref: "#/components/schemas/InvalidReason"
         by:
           type: string
           description: The name of the person who rejected the envelope.
@@ -53050,24 +50718,9 @@ components:
       - by
       properties:
         by:
-          type: string
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
+          $ref: "#/components/schemas/Enterer"
         signer:
-          type: string
-          enum:
-          - preparatory_group
-          - owners_committee
-          - renewal_group
-          - management_board
-          - residents_committee
-          - street_office
+          $ref: "#/components/schemas/Convener"
     ReleaseAsked:
       type: object
       description: The information that proves the voter's identity.
@@ -53163,6 +50816,12 @@ components:
           items:
             $ref: "#/components/schemas/StairReminder"
           description: The reminders sent to the voters of a stairwell, oldest first.
+    RemovalCause:
+      type: string
+      enum:
+      - died
+      - not_on_roll
+      - duplicate
     Renewal:
       type: object
       description: A new proof of possession for a session whose voter was identified.
@@ -53184,12 +50843,30 @@ components:
           type: string
           maxLength: 64
       additionalProperties: false
+    ReplyApproval:
+      type: object
+      description: The reply to publish.
+      required:
+      - reply
+      properties:
+        reply:
+          type: integer
+          format: int64
+          description: Its position among the issue's replies, from 1.
+          minimum: 1
+      additionalProperties: false
     Reported:
       type: string
       description: Whether the message reached the phone.
       enum:
       - delivered
       - failed
+    ReporterDetail:
+      type: string
+      enum:
+      - name
+      - room
+      - contact
     Reports:
       type: object
       description: Delivery reports.
@@ -53213,13 +50890,7 @@ components:
         phone:
           type: string
         way:
-          type: string
-          enum:
-          - slip
-          - paper
-          - sms
-          - post
-          - proxy
+          $ref: "#/components/schemas/RequestedMethod"
     RequestCallbacks:
       type: object
       description: The phone numbers that were left with a request.
@@ -53231,6 +50902,23 @@ components:
           items:
             $ref: "#/components/schemas/RequestCallback"
           description: Oldest first.
+    RequestState:
+      type: string
+      enum:
+      - waiting
+      - ready
+      - delivered
+      - sent
+      - closed
+      - expired
+    RequestedMethod:
+      type: string
+      enum:
+      - slip
+      - paper
+      - sms
+      - post
+      - proxy
     Reset:
       type: object
       description: A new password for the link's account.
@@ -53248,6 +50936,20 @@ components:
           description: The part of the link after `#`.
           maxLength: 100
       additionalProperties: false
+    ResolutionVerdict:
+      type: string
+      enum:
+      - passed
+      - passed_with_seats_empty
+      - not_passed
+      - too_few_present
+    ResponseMethod:
+      type: string
+      enum:
+      - phone
+      - door
+      - paper
+      - mandate
     Restoration:
       type: object
       description: A request to restore an older version of the roll.
@@ -53300,7 +51002,7 @@ components:
         lines:
           type: array
           items:
-            $ref: "#/components/schemas/Words"
+            $ref: "#/components/schemas/ResultRemark"
           description: |-
             The sentences to show, each with its `level`. They leave out the rulings and the warnings
             about local law, which have their own fields.
@@ -53312,20 +51014,10 @@ components:
       - winners
       properties:
         status:
-          type: string
+          $ref: "#/components/schemas/CertifiedVerdict"
           description: |-
             `annulled`, or else the item's verdict. While it is `tied`, `winners` is incomplete. Drawing
             lots adds the remaining winners and makes it `complete`. A re-vote has its own result.
-          enum:
-          - annulled
-          - too_few_took_part
-          - carried
-          - rejected
-          - no_decision
-          - too_few_elected
-          - tied
-          - seats_empty
-          - complete
         winners:
           type: array
           items:
@@ -53333,6 +51025,24 @@ components:
           description: |-
             The candidates who take a seat, by rank, or the chosen option. Empty for a proposal, and if
             the item was annulled or no committee was formed.
+    ResultRemark:
+      type: object
+      description: One remark about a result, in Chinese and English.
+      required:
+      - zh
+      - en
+      - level
+      - with_figures
+      properties:
+        en:
+          type: string
+        level:
+          $ref: "#/components/schemas/RemarkLevel"
+        with_figures:
+          type: boolean
+          description: Marks a fact to show beside the figures, not just in a full report.
+        zh:
+          type: string
     ResultRuling:
       type: object
       description: A ruling on a poll's result.
@@ -53348,8 +51058,7 @@ components:
       - proposed_at
       properties:
         confirmed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         confirmed_by:
           type: string
           description: The second person's name at the time.
@@ -53360,24 +51069,14 @@ components:
             minimum: 0
           description: The positions of the items that the ruling annuls, starting at 0.
         kind:
-          type: string
-          enum:
-          - stands
-          - recount
-          - annul
-          - publish
-          - finalize
-          - cancel
-          - order
-          - revoke
+          $ref: "#/components/schemas/RulingKind"
         number:
           type: integer
           format: int64
         order:
           $ref: "#/components/schemas/AnnulmentOrder"
         proposed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         proposed_by:
           type: string
           description: The proposer's name at the time.
@@ -53391,12 +51090,7 @@ components:
           type: boolean
           description: Whether broken seals made a recount impossible.
         state:
-          type: string
-          enum:
-          - proposed
-          - confirmed
-          - revoked
-          - withdrawn
+          $ref: "#/components/schemas/RulingState"
         witnesses:
           type: array
           items:
@@ -53428,15 +51122,16 @@ components:
       required:
       - by
       - at
-      - accepts
       - reasons
       - note
       properties:
         accepts:
           type: boolean
+          description: |-
+            While the nomination is undecided, the chair and members see this only once they have given
+            their own review. Until then, `reasons` and `note` are empty too.
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         by:
           type: string
           description: The reviewer's account.
@@ -53445,19 +51140,7 @@ components:
         reasons:
           type: array
           items:
-            type: string
-            enum:
-            - not_an_owner
-            - no_full_capacity
-            - serves_property_company
-            - owes_property_fee
-            - owes_maintenance_fund
-            - illegal_building
-            - dishonest_or_convicted
-            - untrue_statement
-            - conflict_of_office
-            - objection_upheld
-            - local_rule
+            $ref: "#/components/schemas/NominationRejectionReason"
           description: Reasons for a rejection.
     RevokedChecks:
       type: object
@@ -53469,6 +51152,12 @@ components:
           type: integer
           description: The number of checks that were revoked.
           minimum: 0
+    Revote:
+      type: string
+      enum:
+      - "no"
+      - once
+      - until_close
     RoadStop:
       type: object
       description: A state on the timeline.
@@ -53479,24 +51168,19 @@ components:
         name:
           $ref: "#/components/schemas/Words"
         reached_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the poll reached this state. Missing if the state has not been reached yet.
         state:
-          type: string
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
+          $ref: "#/components/schemas/Phase"
+    Role:
+      type: string
+      enum:
+      - chair
+      - member
+      - supervisor
+      - teller
+      - canvasser
+      - auditor
     RoleHeld:
       type: object
       description: A staff member's role after an update.
@@ -53514,14 +51198,7 @@ components:
             type: string
           description: The buildings assigned to a canvasser.
         role:
-          type: string
-          enum:
-          - chair
-          - member
-          - supervisor
-          - teller
-          - canvasser
-          - auditor
+          $ref: "#/components/schemas/Role"
     RollCorrections:
       allOf:
       - $ref: "#/components/schemas/Page_RollChange"
@@ -53545,6 +51222,11 @@ components:
           $ref: "#/components/schemas/Votes"
         without_parking:
           $ref: "#/components/schemas/Votes"
+    RollDoubt:
+      type: string
+      enum:
+      - not_on_roll
+      - duplicate
     RollEffects:
       type: object
       description: The effects that a roll change would have on owners.
@@ -53575,6 +51257,18 @@ components:
             The number of owners with a confirmed claim who would no longer be listed for their unit.
             Missing if there are none.
           minimum: 0
+    RollFacet:
+      type: string
+      enum:
+      - use
+      - area
+      - area_basis
+      - certificate
+      - holders
+      - share
+      - developer
+      - representative
+      - guardian
     RollHanging:
       type: object
       description: The published roll (名册公示).
@@ -53597,11 +51291,9 @@ components:
             Whether the area of parking spaces is counted. Totals are given both with and without them.
             Areas are in 0.01 m².
         published_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the publication ends. Missing if the rule set has no holiday calendar for that year.
         voters:
           $ref: "#/components/schemas/Page_RollVoter"
@@ -53626,8 +51318,7 @@ components:
           - "null"
           description: The newest version of the roll when the file was uploaded; missing if there was none.
         begun_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         begun_by:
           type: string
           description: The account that started the import.
@@ -53647,11 +51338,12 @@ components:
           - "null"
           description: The roll version that was created from this import.
         state:
-          type: string
-          enum:
-          - open
-          - taken
-          - discarded
+          $ref: "#/components/schemas/ImportStatus"
+    RollOrigin:
+      type: string
+      enum:
+      - import
+      - amendment
     RollPublished:
       type: object
       description: The published roll.
@@ -53666,8 +51358,7 @@ components:
           type: string
           description: SHA-256 of the public list.
         published_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
     RollStair:
       type: object
       description: A summary of the units with voting rights in one stairwell.
@@ -53737,12 +51428,7 @@ components:
             type: string
             description: Masked names of the right holders.
           use:
-            type: string
-            enum:
-            - residential
-            - shop
-            - parking
-            - storage
+            $ref: "#/components/schemas/UnitUse"
       description: A unit.
     RollVersion:
       type: object
@@ -53771,8 +51457,7 @@ components:
         id:
           type: string
         made_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         made_by:
           type: string
           description: The account that created this version.
@@ -53784,10 +51469,7 @@ components:
           format: int64
           description: Version number, from 1.
         origin:
-          type: string
-          enum:
-          - import
-          - amendment
+          $ref: "#/components/schemas/RollOrigin"
         parking:
           type: integer
           format: int64
@@ -53888,12 +51570,7 @@ components:
             type: boolean
             description: Whether the unit's area counts towards the voter's weight.
           use:
-            type: string
-            enum:
-            - residential
-            - shop
-            - parking
-            - storage
+            $ref: "#/components/schemas/UnitUse"
       description: A unit of a voter.
     RollWord:
       type: object
@@ -54022,6 +51699,12 @@ components:
             assumption.
         value:
           description: The value that applies.
+    RuleBasis:
+      type: string
+      enum:
+      - L
+      - S
+      - A
     RuleSetNamed:
       type: object
       description: The rule set of a poll.
@@ -54038,6 +51721,17 @@ components:
           description: The rule set's id, for example `jilin-changchun`.
         name:
           type: string
+    RulingKind:
+      type: string
+      enum:
+      - stands
+      - recount
+      - annul
+      - publish
+      - finalize
+      - cancel
+      - order
+      - revoke
     RulingObstacle:
       type: object
       description: Why you cannot confirm a ruling, or count with a colleague.
@@ -54069,16 +51763,7 @@ components:
             minimum: 0
           description: The positions of the items that can be annulled.
         kind:
-          type: string
-          enum:
-          - stands
-          - recount
-          - annul
-          - publish
-          - finalize
-          - cancel
-          - order
-          - revoke
+          $ref: "#/components/schemas/RulingKind"
         needs_broken_seals:
           type: boolean
           description: Whether a recount must come first unless you state that the seals are broken.
@@ -54088,6 +51773,13 @@ components:
             type: integer
             format: int64
           description: The numbers of the rulings that can be revoked.
+    RulingState:
+      type: string
+      enum:
+      - proposed
+      - confirmed
+      - revoked
+      - withdrawn
     Rulings:
       type: object
       description: A poll's rulings, and what you can do now.
@@ -54101,11 +51793,8 @@ components:
       - chair_alone
       properties:
         awaiting:
-          type: string
+          $ref: "#/components/schemas/Awaited"
           description: What must happen before the result can become final.
-          enum:
-          - ruling
-          - recount
         can_count:
           type: boolean
           description: Whether a recount is running in which you may count.
@@ -54152,13 +51841,8 @@ components:
         id:
           type: string
         kind:
-          type: string
+          $ref: "#/components/schemas/ListPurpose"
           description: The list's `purpose`.
-          enum:
-          - opinion
-          - comments
-          - petition
-          - signed_vote
         note:
           $ref: "#/components/schemas/Words"
           description: A one-line summary of the response count and the deadline.
@@ -54220,20 +51904,7 @@ components:
           type: integer
           minimum: 0
         state:
-          type: string
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
+          $ref: "#/components/schemas/Phase"
         tag:
           $ref: "#/components/schemas/Words"
           description: A short status label.
@@ -54330,6 +52001,12 @@ components:
         version:
           type: string
           description: The id of the newest version. It differs from `base` if owners were merged or separated.
+    SeatRemark:
+      type: string
+      enum:
+      - sitting
+      - recalled
+      - sold_flat
     SecondFactor:
       type: object
       description: The second factor.
@@ -54422,12 +52099,8 @@ components:
             type: string
           description: The full names of the owners who are removed.
         state:
-          type: string
+          $ref: "#/components/schemas/LateOwnerState"
           description: The change applies once this is `approved`.
-          enum:
-          - waiting
-          - approved
-          - declined
     SecondVerdict:
       type: string
       description: "`approve` lets the new owner vote. `decline` raises an objection in their name."
@@ -54571,8 +52244,7 @@ components:
             Whether the first account has yet to be created. Its invitation link is available only on
             the server, from `yepiao serve` or `yepiao admin invite`.
         now:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The current time on the service's clock.
         offline_pages:
           type: array
@@ -54640,12 +52312,7 @@ components:
         own_limits:
           type: array
           items:
-            type: string
-            enum:
-            - sms_per_day
-            - sms_per_estate
-            - estate_mib
-            - database_mib
+            $ref: "#/components/schemas/LimitName"
           description: |-
             The limits that an operator has overridden. The others come from the service's
             configuration.
@@ -54688,9 +52355,18 @@ components:
           type: string
           description: The account's id.
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the access token expires.
+    Sex:
+      type: string
+      enum:
+      - male
+      - female
+    ShareBasis:
+      type: string
+      enum:
+      - area
+      - agreement
     ShareGiven:
       type: object
       description: A trustee's decryption shares.
@@ -54721,16 +52397,7 @@ components:
           type: integer
           format: int64
         share:
-          type: string
-          enum:
-          - voting_codes
-          - warnings
-          - notices
-          - owner_codes
-          - petitions
-          - typed_codes
-          - sign_in
-          - operator
+          $ref: "#/components/schemas/SmsShare"
     SharedCost:
       type: object
       description: The cost of a proposal or an offer.
@@ -54948,6 +52615,19 @@ components:
       - number_changed
       - roll_changed
       - signed_out
+    SignInEvent:
+      type: string
+      enum:
+      - password
+      - code
+      - known_browser
+      - token
+      - code_asked
+      - wrong_password
+      - wrong_code
+      - revoked_token
+      - locked
+      - reset_link
     SignatureGiven:
       type: object
       description: A trustee's signature.
@@ -54963,6 +52643,14 @@ components:
           type: string
           description: The output of `yepiao trustee sign`, byte for byte.
       additionalProperties: false
+    SlipDeliveryState:
+      type: string
+      enum:
+      - handed_over
+      - sent
+      - not_sent
+      - waiting
+      - void
     SlipListed:
       type: object
       description: A voter with the state of their slip.
@@ -54998,16 +52686,10 @@ components:
         stair:
           type: string
         state:
-          type: string
+          $ref: "#/components/schemas/SlipDeliveryState"
           description: |-
             `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
             or `void` (and not replaced).
-          enum:
-          - handed_over
-          - sent
-          - not_sent
-          - waiting
-          - void
     SlipOf:
       type: object
       description: The voter's details, as printed on the slip.
@@ -55180,8 +52862,6 @@ components:
       - codes_only
       - slip_has_link
       - phone_change_notices
-      - tells_decisions
-      - tells_replies
       properties:
         available:
           type: boolean
@@ -55196,20 +52876,24 @@ components:
           format: int64
           description: |-
             The daily limit per community on notifications to phone numbers that were replaced by
-            imports or by corrections. It is 0 if the provider or the registered templates do not
-            support these notifications.
+            imports or by corrections. It is 0 if the provider cannot send them.
         signature:
           type: string
           description: The sender's name, shown in 【】 at the start of each message.
         slip_has_link:
           type: boolean
           description: Whether the message with a slip's serial number includes a link to the page for entering it.
-        tells_decisions:
-          type: boolean
-          description: Whether owners are notified of decisions on claims, nominations and objections to a poll.
-        tells_replies:
-          type: boolean
-          description: Whether owners are notified of replies to issues and requests.
+    SmsShare:
+      type: string
+      enum:
+      - voting_codes
+      - warnings
+      - notices
+      - owner_codes
+      - petitions
+      - typed_codes
+      - sign_in
+      - operator
     SmsState:
       type: object
       description: |-
@@ -55253,14 +52937,12 @@ components:
       - resend_at
       properties:
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         phone_end:
           type: string
           description: The last four digits of the recipient's phone number.
         resend_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The earliest time at which you can request another code.
     StaffConfirmation:
       type: object
@@ -55326,7 +53008,7 @@ components:
           type: boolean
           description: Whether the question currently prevents any step other than a ruling.
         kind:
-          type: string
+          $ref: "#/components/schemas/StaffQuestionKind"
           description: |-
             What you confirm:
 
@@ -55334,12 +53016,6 @@ components:
             - `namesake`: this person is not the nominee with the same name.
             - `allow_reset`, `allow_removal`: the chair may reset this person's password, or remove them,
               in the next 24 hours.
-          enum:
-          - reset
-          - invitation
-          - namesake
-          - allow_reset
-          - allow_removal
         name:
           type: string
           description: The name under which the account acts in this poll.
@@ -55349,6 +53025,14 @@ components:
           - "null"
           format: date-time
           description: When the reset link or invitation was used.
+    StaffQuestionKind:
+      type: string
+      enum:
+      - reset
+      - invitation
+      - namesake
+      - allow_reset
+      - allow_removal
     StaffQuestions:
       type: object
       description: The open questions about a poll's staff.
@@ -55368,8 +53052,7 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the messages are sent.
         building:
           type: string
@@ -55389,8 +53072,7 @@ components:
         building:
           type: string
         entered_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When its ticks were last entered.
         flats:
           type: array
@@ -55491,6 +53173,23 @@ components:
           - "null"
           description: Whether the nominee works for the property company (是否在物业企业任职).
       additionalProperties: false
+    StepAction:
+      type: string
+      enum:
+      - publish_roll
+      - open_nomination
+      - publish_candidates
+      - announce
+      - open
+      - extend
+      - close
+      - count
+      - publish_result
+      - make_final
+      - file
+      - go_back
+      - cancel
+      - excuse_notice
     StepPreview:
       type: object
       description: The result that a step would have.
@@ -55505,24 +53204,8 @@ components:
           $ref: "#/components/schemas/ResultDisclosure"
           description: Present for the step `publish_result`.
         kind:
-          type: string
+          $ref: "#/components/schemas/NoticeKind"
           description: The kind of notice that is posted after the step.
-          enum:
-          - group_formed
-          - roll
-          - draft_rules
-          - candidate_method
-          - call_for_candidates
-          - candidates
-          - meeting
-          - voting_opens
-          - reminder
-          - extension
-          - counting
-          - result
-          - first_committee_meeting
-          - filing
-          - correction
         notice:
           type: array
           items:
@@ -55534,32 +53217,11 @@ components:
             $ref: "#/components/schemas/PlanStage"
           description: The poll's schedule after the step.
         relayed_by:
-          type: string
+          $ref: "#/components/schemas/Enterer"
           description: Present if the notice would be marked as entered on behalf of another organisation (代录).
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
         state:
-          type: string
+          $ref: "#/components/schemas/Phase"
           description: The poll's state after the step.
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
         warnings:
           type: array
           items:
@@ -55663,44 +53325,21 @@ components:
             `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
             added.
         due:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The deadline for fixing the problem.
         notice:
-          type: string
+          $ref: "#/components/schemas/NoticeKind"
           description: The kind of notice that the warning is about.
-          enum:
-          - group_formed
-          - roll
-          - draft_rules
-          - candidate_method
-          - call_for_candidates
-          - candidates
-          - meeting
-          - voting_opens
-          - reminder
-          - extension
-          - counting
-          - result
-          - first_committee_meeting
-          - filing
-          - correction
         overdue:
           type: boolean
           description: |-
             Whether the deadline has passed. A notice is also overdue, even before `due`, once the poll
             has left the state in which it should have been posted.
         step:
-          type: string
+          $ref: "#/components/schemas/WarnedStep"
           description: |-
             The step that the warning applies to. Missing if the warning is about a general duty and
             applies to every step.
-          enum:
-          - publish_candidates
-          - announce
-          - freeze_voters
-          - prepare_opening
-          - file
         words:
           $ref: "#/components/schemas/Words"
           description: A description of the problem.
@@ -55719,6 +53358,17 @@ components:
             example:
             - /owners/0/phone
       description: A flat as it was saved.
+    StoredMediaType:
+      type: string
+      enum:
+      - image/jpeg
+      - application/pdf
+    StrikeCause:
+      type: string
+      enum:
+      - withdrew
+      - ineligible
+      - died
     StrokeGroup:
       type: object
       description: |-
@@ -55731,13 +53381,8 @@ components:
           type: string
           description: The Chinese character that makes the order of these names uncertain.
         doubt:
-          type: string
+          $ref: "#/components/schemas/OrderDoubtKind"
           description: Why the order of these candidates is undecided.
-          enum:
-          - unknown_character
-          - unknown_sequence
-          - same_strokes
-          - same_name
         members:
           type: array
           items:
@@ -55754,8 +53399,7 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         authority:
           type: string
           description: Who decided to remove the candidate. For a withdrawal, this is the candidate.
@@ -55764,7 +53408,7 @@ components:
           description: The candidate's zero-based position in the published order.
           minimum: 0
         cause:
-          type: string
+          $ref: "#/components/schemas/StrikeCause"
           description: "Why the candidate was removed: `withdrew`, `ineligible` or `died`."
         index:
           type: integer
@@ -55792,10 +53436,7 @@ components:
         id:
           type: string
         kind:
-          type: string
-          enum:
-          - street
-          - district
+          $ref: "#/components/schemas/OfficeKind"
         name:
           type: string
     SystemFinding:
@@ -55810,12 +53451,8 @@ components:
         advice:
           $ref: "#/components/schemas/Words"
         level:
-          type: string
+          $ref: "#/components/schemas/FindingLevel"
           description: The severity. `note` means that there is no problem yet, or that the check could not be run.
-          enum:
-          - good
-          - note
-          - bad
         state:
           $ref: "#/components/schemas/Words"
           description: The result. Scripts can rely on the English text.
@@ -55829,22 +53466,8 @@ components:
           $ref: "#/components/schemas/Words"
           description: The subject as a heading for people. Its wording may change.
         topic:
-          type: string
+          $ref: "#/components/schemas/FindingTopic"
           description: The topic of the check. More topics may be added later.
-          enum:
-          - secrets
-          - messages
-          - real_names
-          - site
-          - proxy
-          - certificate
-          - disk
-          - backup
-          - database
-          - audit_log
-          - clock
-          - holidays
-          - alerts
     SystemReport:
       type: object
       description: The result of the checks that `yepiao doctor --online` makes.
@@ -55857,8 +53480,7 @@ components:
           $ref: "#/components/schemas/Words"
           description: How to change settings and run commands on this installation.
         checked_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         findings:
           type: array
           items:
@@ -55912,6 +53534,12 @@ components:
           description: |-
             The attachments that are still accessible because another entry, list or poll also uses
             them.
+    TakeDownGround:
+      type: string
+      enum:
+      - personal_data
+      - abuse
+      - other
     TakeDownMark:
       type: object
       description: A notice that a text was taken down (撤下) or replaced. Supervisors can read the original.
@@ -55924,26 +53552,13 @@ components:
       - undoable_by
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         by:
-          type: string
+          $ref: "#/components/schemas/Enterer"
           description: The role that took the text down, or `staff` if the role was not recorded.
-          enum:
-          - chair
-          - member
-          - supervisor
-          - operator
-          - staff
-          - director
-          - committee_member
         ground:
-          type: string
+          $ref: "#/components/schemas/TakeDownGround"
           description: The reason for the take-down, if one was given.
-          enum:
-          - personal_data
-          - abuse
-          - other
         id:
           type: string
           description: The take-down's id.
@@ -55951,39 +53566,40 @@ components:
           $ref: "#/components/schemas/PutBack"
           description: The last time that a take-down of this text was undone.
         scope:
-          type: string
+          $ref: "#/components/schemas/TakeDownScope"
           description: |-
             `files`: only the attachments. `text`: the text and the attachments. `everything`: also a
             consultation's title and questions. `replaced`: the text was replaced with a new one.
-          enum:
-          - files
-          - text
-          - everything
-          - replaced
         staff_undo_until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When `chair` and `member` lose the right to undo the take-down. Missing if they are not in
             `undoable_by`.
         undoable_by:
           type: array
           items:
-            type: string
-            enum:
-            - chair
-            - member
-            - supervisor
-            - operator
-            - staff
-            - director
-            - committee_member
+            $ref: "#/components/schemas/Enterer"
           description: |-
             The roles that can currently undo the take-down. A supervisor or operator who is also the
             chair or a member is treated as the chair or a member.
         undone:
           type: boolean
           description: Whether it was undone, so that the text is public again.
+    TakeDownScope:
+      type: string
+      enum:
+      - files
+      - text
+      - everything
+      - replaced
+    TakeDownSubject:
+      type: string
+      enum:
+      - entry
+      - list
+      - comment
+      - petition
+      - issue
     TakenDownReader:
       type: object
       description: Somebody who has read a copy.
@@ -55992,8 +53608,7 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When they last read it.
         name:
           type: string
@@ -56053,7 +53668,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ImportWarning"
-          description: The units that keep their registered owners despite the file. Missing if there are none.
+          description: The units for which part of the file was ignored. Missing if there are none.
     Taking:
       type: object
       description: Options for saving an import as a new version of the roll.
@@ -56062,9 +53677,8 @@ components:
           type:
           - boolean
           - "null"
-          description: |-
-            Whether owners that staff corrected directly stay if the file repeats the former ones. This
-            is recommended. By default, the file overwrites them.
+          description: Has no effect.
+          deprecated: true
         keep_others:
           type: boolean
           description: |-
@@ -56072,13 +53686,12 @@ components:
             only part of the community.
           default: false
         most_removed:
-          type:
-          - integer
-          - "null"
+          type: integer
           description: |-
             The maximum number of units that the import may remove. Send the number from its list of
-            changes. The default is ten, but at most half of all units. If more would be removed, the
-            request is refused and the problem's `errors` list them.
+            changes. If more would be removed, the request is refused and the problem's `errors` list
+            them.
+          default: 0
           maximum: 100000
           minimum: 0
         over:
@@ -56089,6 +53702,13 @@ components:
             The id of the newest roll version. It is required if the roll changed after the upload. By
             sending it, the caller confirms that the changes made since the import's `base` version may
             be overwritten.
+        overwrite:
+          type: array
+          items:
+            $ref: "#/components/schemas/Unit"
+          description: |-
+            The units for which the file applies despite the warning `correction_kept`. Copy each `unit`
+            from the `warnings` in the import's list of changes.
         parking_as_area:
           type:
           - boolean
@@ -56100,9 +53720,8 @@ components:
           type:
           - boolean
           - "null"
-          description: |-
-            Whether to refuse secret ballots in the name of an owner whose death was confirmed, so that
-            the heirs must register first. By default, staff are only warned.
+          description: Has no effect.
+          deprecated: true
       additionalProperties: false
     Task:
       type: object
@@ -56116,55 +53735,36 @@ components:
           format: int64
           description: The number of pending items.
         due:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering
             them. Missing for other kinds.
         kind:
-          type: string
+          $ref: "#/components/schemas/BacklogKind"
           description: The kind of task. More kinds may be added later.
-          enum:
-          - chair_missing
-          - member_missing
-          - roll_missing
-          - imports
-          - claims
-          - issues_new
-          - issues_open
-          - issues_overdue
-          - members_in_doubt
-          - term_proposals
-          - many_looks
-          - accounts_outlived
-          - list_comments
-          - lists_to_close
-          - poll_missing
-          - next_step
-          - objections
-          - nominations
-          - opening_blocked
-          - notices_to_write
-          - notice_drafts
-          - notices_to_post
-          - deliveries
-          - voter_requests
-          - door_wishes
-          - envelopes
-          - paper_count
-          - paper_seal
-          - failed_messages
-          - sms_out
-          - sms_signature
-          - restored
-          - log_waits
-          - erasures
-          - erasure_held
-          - run_off
         oldest:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the oldest pending item was created.
+    TaskArea:
+      type: string
+      enum:
+      - poll
+      - list
+      - term
+      - meeting
+      - board
+      - issue
+      - petition
+      - roll
+      - estate
+    TaskUrgency:
+      type: string
+      enum:
+      - blocking
+      - overdue
+      - soon
+      - normal
+      - optional
     Team:
       type: object
       description: A poll's team.
@@ -56185,8 +53785,7 @@ components:
       - expires_at
       properties:
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         link:
           type: string
         place:
@@ -56224,16 +53823,14 @@ components:
           format: int64
           description: The member's number. The chair has number 1.
         side:
-          type: string
-          enum:
-          - office
-          - owners
+          $ref: "#/components/schemas/TeamSide"
         state:
-          type: string
-          enum:
-          - invited
-          - joined
-          - left
+          $ref: "#/components/schemas/MemberState"
+    TeamSide:
+      type: string
+      enum:
+      - office
+      - owners
     Term:
       type: object
       description: The term of a committee (一届业主委员会).
@@ -56323,36 +53920,7 @@ components:
           type: string
           format: date
         duty:
-          type: string
-          enum:
-          - post_result
-          - file_result
-          - report_decision
-          - first_meeting
-          - hand_over
-          - return_papers
-          - fill_seat
-          - file_change
-          - elect_anew
-          - begin_renewal
-          - post_agenda
-          - tell_residents
-          - post_resolutions
-          - regular_meeting
-          - demanded_meeting
-          - vote_on_contract
-          - form_group
-          - answer_petition
-          - post_accounts
-          - answer_issue
-          - enter_offices
-          - sign_contract
-          - change_company_account
-          - notify_company
-          - choose_company
-          - post_rules
-          - post_settlement
-          - follow_decision
+          $ref: "#/components/schemas/Duty"
         event:
           type: string
           description: |-
@@ -56376,14 +53944,7 @@ components:
         id:
           type: string
         kind:
-          type: string
-          enum:
-          - resigned
-          - sold_flat
-          - incapacity
-          - recalled
-          - stepped_in
-          - elected
+          $ref: "#/components/schemas/TermEventKind"
         member:
           type: string
           description: The member's id.
@@ -56393,6 +53954,15 @@ components:
         poll:
           type: string
           description: The id of the poll that decided the change.
+    TermEventKind:
+      type: string
+      enum:
+      - resigned
+      - sold_flat
+      - incapacity
+      - recalled
+      - stepped_in
+      - elected
     TermInvitation:
       type: object
       description: A single-use invitation link. It cannot be shown again.
@@ -56401,8 +53971,7 @@ components:
       - expires_at
       properties:
         expires_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         link:
           type: string
           description: Send the link privately, so that only the invited person can read it.
@@ -56432,11 +54001,7 @@ components:
         name:
           type: string
         office:
-          type: string
-          enum:
-          - director
-          - deputy
-          - member
+          $ref: "#/components/schemas/CommitteeOffice"
         photo:
           type: string
           description: The URL of the photo that was published for the election.
@@ -56445,11 +54010,7 @@ components:
           format: date
           description: The day on which the member took the seat. Missing for current and former alternates.
         standing:
-          type: string
-          enum:
-          - sitting
-          - alternate
-          - left
+          $ref: "#/components/schemas/MemberStanding"
         unit:
           $ref: "#/components/schemas/Address"
           description: |-
@@ -56467,14 +54028,10 @@ components:
           description: |-
             The id of the person's account, which must already have the role `chair` or `member`. If
             omitted, the linked account stays the same.
-        in_doubt:
-          $ref: "#/components/schemas/IgnoredField"
         name:
           type: string
           maxLength: 40
           minLength: 1
-        seated_on:
-          $ref: "#/components/schemas/IgnoredField"
         unit:
           oneOf:
           - $ref: "#/components/schemas/Unit"
@@ -56581,11 +54138,7 @@ components:
         id:
           type: string
         purpose:
-          type: string
-          enum:
-          - recall
-          - by_election
-          - renewal
+          $ref: "#/components/schemas/PollPurpose"
         recalled:
           type: array
           items:
@@ -56644,18 +54197,11 @@ components:
             effect because the community had no supervisor. In that case, confirming it clears the
             term's `unconfirmed` flag.
         waits_for:
-          type: string
+          $ref: "#/components/schemas/Role"
           description: |-
             The role that must approve the change. `chair` means the operator or a chair who is not a
             caretaker. `supervisor` means a supervisor, or the operator if there is no supervisor other
             than the author.
-          enum:
-          - chair
-          - member
-          - supervisor
-          - teller
-          - canvasser
-          - auditor
     TermProposals:
       type: object
       description: The changes to the current committee that are awaiting approval.
@@ -56674,10 +54220,6 @@ components:
       - starts_on
       - ends_on
       properties:
-        annulled:
-          $ref: "#/components/schemas/IgnoredField"
-        below_minimum:
-          $ref: "#/components/schemas/IgnoredField"
         deputies:
           type: array
           items:
@@ -56688,8 +54230,6 @@ components:
           - string
           - "null"
           description: The id of the member who is the committee director (主任).
-        election_warning:
-          $ref: "#/components/schemas/IgnoredField"
         ends_on:
           type: string
           format: date
@@ -56699,8 +54239,6 @@ components:
           description: |-
             The first day of the term. It cannot be changed if the committee was elected through this
             service.
-        unconfirmed:
-          $ref: "#/components/schemas/IgnoredField"
       additionalProperties: false
     TestMessageInput:
       type: object
@@ -56730,12 +54268,11 @@ components:
       - text
       properties:
         part:
-          type: string
+          $ref: "#/components/schemas/NoticePartName"
           description: |-
             Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`,
             `place_and_way`, `counting_rules`, `effect_of_silence`, `objections`, `annexes`, `signature`
             or `date`.
-          example: matter
         text:
           type: string
           maxLength: 20000
@@ -56784,18 +54321,20 @@ components:
       - stairs
       properties:
         stage:
-          type: string
+          $ref: "#/components/schemas/TickStage"
           description: Ticks can be changed only at the stage `entering`.
-          enum:
-          - no_boxes
-          - before_voting
-          - entering
-          - boxes_opened
-          - boxes_emptied
         stairs:
           type: array
           items:
             $ref: "#/components/schemas/StairTicks"
+    TickStage:
+      type: string
+      enum:
+      - no_boxes
+      - before_voting
+      - entering
+      - boxes_opened
+      - boxes_emptied
     TieLot:
       type: object
       description: |-
@@ -56811,8 +54350,7 @@ components:
       - announced_index
       properties:
         announced_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         announced_index:
           type: integer
           format: int64
@@ -56833,12 +54371,10 @@ components:
         seed:
           type: string
         seed_from:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: The earliest time at which the seed can be known.
         seeded_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         seeded_index:
           type: integer
           format: int64
@@ -56876,6 +54412,12 @@ components:
           items:
             type: string
           description: Candidates who get seats.
+    TimerAction:
+      type: string
+      enum:
+      - open
+      - close
+      - final
     ToBePublished:
       type: object
       description: A candidate in the proposed list.
@@ -56898,6 +54440,11 @@ components:
         number:
           type: string
           description: The nomination's number.
+    TokenScope:
+      type: string
+      enum:
+      - roll
+      - events
     TookPart:
       type: object
       description: The turnout of a poll.
@@ -56996,8 +54543,7 @@ components:
           format: int64
           description: The trustee's number, starting at 1.
         shared_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the trustee submitted the shares of both sums.
         signature:
           type: string
@@ -57005,8 +54551,7 @@ components:
             The exact text of the signed statement. It saves the other trustees from loading and
             checking the record again.
         signed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the trustee signed the statement.
     TrusteeSeat:
       type: object
@@ -57134,18 +54679,13 @@ components:
       - stairs_awaited
       properties:
         as_of:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the least recently updated stairwell was entered.
         coverage:
-          type: string
+          $ref: "#/components/schemas/Coverage"
           description: |-
             `complete` if every stairwell's ticks were entered, `partial` if `took_part` is a lower
             bound, and `unknown` if so much is missing that it should not be shown as the turnout.
-          enum:
-          - unknown
-          - partial
-          - complete
         stairs_awaited:
           type: integer
           description: The number of stairwells whose ticks have yet to be entered.
@@ -57187,10 +54727,10 @@ components:
       - reason
       properties:
         area_basis:
-          type:
-          - string
-          - "null"
-          description: "The source of the area: `register`, `survey` or `contract`."
+          oneOf:
+          - $ref: "#/components/schemas/AreaBasis"
+            description: "The source of the area: `register`, `survey` or `contract`."
+          - type: "null"
         area_centi_m2:
           type:
           - integer
@@ -57220,10 +54760,10 @@ components:
           maxLength: 1000
           minLength: 1
         use:
-          type:
-          - string
-          - "null"
-          description: "The unit's use: `residential`, `shop`, `parking` or `storage`."
+          oneOf:
+          - $ref: "#/components/schemas/UnitUse"
+            description: "The unit's use: `residential`, `shop`, `parking` or `storage`."
+          - type: "null"
       additionalProperties: false
     UnitOwner:
       type: object
@@ -57240,11 +54780,8 @@ components:
           type: boolean
           description: Whether the owner has died.
         kind:
-          type: string
+          $ref: "#/components/schemas/IdentityKind"
           description: The kind of ID number. Missing if there is no ID number.
-          enum:
-          - person
-          - organisation
         last_four:
           type:
           - string
@@ -57253,8 +54790,7 @@ components:
         name:
           type: string
         phone_changed_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             When staff last added or changed the SMS number. Missing if the number came from the first
             roll, or if the caller is a canvasser.
@@ -57296,12 +54832,14 @@ components:
           type: string
           description: The masked names of the unit's right holders.
         use:
-          type: string
-          enum:
-          - residential
-          - shop
-          - parking
-          - storage
+          $ref: "#/components/schemas/UnitUse"
+    UnitUse:
+      type: string
+      enum:
+      - residential
+      - shop
+      - parking
+      - storage
     UnmatchedTicks:
       type: object
       description: The ticked voters for whom no envelope has been recorded.
@@ -57315,14 +54853,17 @@ components:
             $ref: "#/components/schemas/VoterFlat"
           description: One flat for each voter.
         stage:
-          type: string
+          $ref: "#/components/schemas/TickStage"
           description: The list is complete at the stage `boxes_emptied`.
-          enum:
-          - no_boxes
-          - before_voting
-          - entering
-          - boxes_opened
-          - boxes_emptied
+    UnsupportedPlace:
+      type: string
+      enum:
+      - guangzhou
+      - hangzhou
+      - nanjing
+      - shenzhen
+      - sichuan
+      - wuhan
     UpcomingErasure:
       type: object
       description: |-
@@ -57337,19 +54878,11 @@ components:
           type: integer
           format: int64
         due:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the first item will be erased.
         kind:
-          type: string
+          $ref: "#/components/schemas/ErasureKind"
           description: The kind of data to erase. `roll` means the older versions of the roll.
-          enum:
-          - poll
-          - list
-          - roll
-          - import
-          - claim
-          - issue
         of_petitions:
           type: boolean
           description: |-
@@ -57405,8 +54938,6 @@ components:
             The full list of rules that differ from the regional rule set. An empty list removes all
             overrides.
           maxItems: 100
-        effective:
-          $ref: "#/components/schemas/IgnoredField"
       additionalProperties: false
     Visit:
       type: object
@@ -57421,14 +54952,12 @@ components:
       - conflicts
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         by:
           type: string
           description: The account of the person who made the visit.
         come_back_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         conflicts:
           type: boolean
           description: |-
@@ -57524,11 +55053,8 @@ components:
       - made_by
       properties:
         made_by:
-          type: string
+          $ref: "#/components/schemas/CredentialMaker"
           description: Who generates the credentials and prints the slips.
-          enum:
-          - authority
-          - service
         paper_only:
           type: boolean
           description: Whether the poll is on paper only, so that its slips are never printed.
@@ -57546,21 +55072,8 @@ components:
             The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller
             is a canvasser who is not assigned to the slip's building.
         state:
-          type: string
+          $ref: "#/components/schemas/Phase"
           description: The poll's state.
-          enum:
-          - draft
-          - roll_published
-          - nominating
-          - candidates_published
-          - announced
-          - open
-          - closed
-          - counted
-          - published
-          - final
-          - filed
-          - cancelled
         title:
           type: string
     VoterReminder:
@@ -57570,8 +55083,7 @@ components:
       - at
       properties:
         at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: When the reminder will be sent.
     VoterWants:
       type: string
@@ -57621,13 +55133,9 @@ components:
             The number of voters whose phone number was added or changed by staff in the 90 days before
             the list was frozen. This figure is public.
         frozen_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
         made_by:
-          type: string
-          enum:
-          - authority
-          - service
+          $ref: "#/components/schemas/CredentialMaker"
         roll_version:
           type: string
           description: The id of the roll's version.
@@ -57666,8 +55174,7 @@ components:
         estimate:
           $ref: "#/components/schemas/TurnoutEstimate"
         extend_until:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: |-
             The latest time to which voting can be extended. Missing if extensions are not allowed or
             voting has already been extended.
@@ -57709,6 +55216,14 @@ components:
           example: K7P4-92XD
           maxLength: 64
       additionalProperties: false
+    WarnedStep:
+      type: string
+      enum:
+      - publish_candidates
+      - announce
+      - freeze_voters
+      - prepare_opening
+      - file
     WarningShown:
       type: object
       description: A warning about something that is allowed but should be checked before printing.
@@ -57736,12 +55251,10 @@ components:
           type: string
           description: Why the last attempt failed, such as `HTTP 503`.
         retry_at:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
           description: Missing if the receiver has stopped the webhook by answering 410.
         since:
-          type: string
-          format: date-time
+          $ref: "#/components/schemas/DateTime"
     Weights:
       type: object
       description: A number of people and the total area that they own.
@@ -57775,27 +55288,6 @@ components:
           default: 0
           maximum: 256
           minimum: 0
-      additionalProperties: false
-    WhoAsksAgain:
-      type: object
-      description: Name and unit of somebody who requests another code.
-      required:
-      - unit
-      - name
-      - challenge
-      properties:
-        challenge:
-          type: string
-          description: The `challenge` returned with the first code.
-          maxLength: 100
-        name:
-          type: string
-          description: The name as written on the roll.
-          example: 王小明
-          maxLength: 60
-          minLength: 1
-        unit:
-          $ref: "#/components/schemas/Unit"
       additionalProperties: false
     WhoNominates:
       type: object
@@ -57866,12 +55358,6 @@ components:
       properties:
         en:
           type: string
-        level:
-          $ref: "#/components/schemas/RemarkLevel"
-          description: Present in the `lines` of a result's disclosure, and nowhere else.
-        with_figures:
-          type: boolean
-          description: Present with `level`. It marks a fact to show beside the figures, not just in a full report.
         zh:
           type: string
     Work:

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::process::{ANY_PORT, Demo, FirstRun, expect_failure};
+use super::process::{ANY_PORT, FirstRun, expect_failure};
 
 #[test]
 fn the_tour_never_hands_out_the_slip_printed_in_the_terminal() {

@@ -136,7 +136,7 @@ mod tests {
         assert_eq!(local(shanghai, Kind::Meeting, false), "");
 
         // Shandong's period is an assumption, so its article is not cited.
-        assert_eq!(local(find_place("shandong").unwrap(), Kind::Candidates, ""), "");
+        assert_eq!(local(find_place("shandong").unwrap(), Kind::Candidates, false), "");
         for kind in Kind::ALL {
             assert_eq!(
                 local(include_str!("../../../election/src/rules/national.toml"), kind, true),

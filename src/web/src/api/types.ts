@@ -119,10 +119,10 @@ export interface paths {
         put?: never;
         /**
          * Upload an attachment.
-         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs are stored unchanged, and images are
-         *     converted to JPEG without metadata. Any poll, consultation or notice board entry in the
-         *     community can then refer to the file by `sha256` and `bytes`. Unreferenced files are deleted
-         *     after 7 days.
+         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs lose their document properties and the
+         *     names of their authors, unless they are digitally signed. Images are converted to JPEG without
+         *     metadata. Any poll, consultation or notice board entry in the community can then refer to the
+         *     stored file by the returned `sha256` and `bytes`. Unreferenced files are deleted after 7 days.
          *
          *     **Roles:** `chair`, `member`.
          *
@@ -269,8 +269,8 @@ export interface paths {
         put?: never;
         /**
          * Find the phone, ID and bank card numbers in a text before it is posted.
-         * @description Nothing is stored. These numbers never prevent posting, because a notice may legitimately
-         *     include an office's phone number.
+         * @description Nothing is stored. Only an ID card number prevents posting, because a notice may legitimately
+         *     include an office's phone number or bank account.
          *
          *     **Roles:** `chair`, `member`.
          *
@@ -327,32 +327,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/communities/{community}/board/{entry}/take-down": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Take down an entry or its files.
-         * @description This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
-         *     number, kind, date and figures, and says that it was taken down. Supervisors can read it for
-         *     three years. The result of a consultation cannot be taken down.
-         *
-         *     **Roles:** `chair`, `member`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        post: operations["notices_take_entry_down"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/communities/{community}/check-requests/confirm": {
         parameters: {
             query?: never;
@@ -363,8 +337,11 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Confirm an owner's identity, without naming a poll.
-         * @description **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+         * Confirm an owner's identity in advance.
+         * @description Compare the owner's identity document with the roll first. For the next 180 days, the owner can
+         *     use the same browser to sign in and to vote with their slip. This replaces their previous check.
+         *
+         *     **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
@@ -385,7 +362,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Decline a request to be checked, without naming a poll.
+         * Decline a request because the person is not the owner.
          * @description **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
@@ -407,9 +384,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * See which owner is asking to be checked, without naming a poll.
+         * See which owner is asking to be checked.
          * @description Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
-         *     this route applies that poll's rules.
+         *     only that poll's tellers and canvassers may. The access is recorded in the audit log.
          *
          *     **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
          *
@@ -823,6 +800,31 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/issues/{issue}/approvals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Publish a reply that awaits approval.
+         * @description Read it first with `POST …/look`. To reject it, take it down. Nothing changes if the reply is
+         *     already public or was taken down. Only the chair, members and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        post: operations["issues_approve_issue_reply"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/issues/{issue}/assignment": {
         parameters: {
             query?: never;
@@ -931,7 +933,10 @@ export interface paths {
         put?: never;
         /**
          * Publish a progress report or the answer to an issue.
-         * @description If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
+         * @description A reply from the property company awaits approval, unless the reporter shared all of `name`,
+         *     `room` and `contact`. The reporter can read it at once.
+         *
+         *     If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
          *     withdrawn. The reporter is notified by SMS if a suitable template is registered.
          *
          *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
@@ -940,31 +945,6 @@ export interface paths {
          */
         post: operations["issues_reply_to_issue"];
         delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/communities/{community}/issues/{issue}/replies/{reply}": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        post?: never;
-        /**
-         * Take down a reply's text.
-         * @description This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
-         *     public list without its text. Only the chair, members and supervisors may do this.
-         *
-         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        delete: operations["issues_take_down_issue_reply"];
         options?: never;
         head?: never;
         patch?: never;
@@ -2062,7 +2042,8 @@ export interface paths {
          * Restart a cancelled poll, or hold a new vote on undecided questions.
          * @description Creates a draft with the same texts, questions, rules and contact, and all nominations that were
          *     neither rejected nor withdrawn. The community's roll is published again, and all periods
-         *     restart. A re-vote starts again with all of the tied candidates. Only the chair may do this.
+         *     restart. If owners have already seen the title, a number is appended to it. A re-vote starts
+         *     again with all of the tied candidates. Only the chair may do this.
          *
          *     If the result has been published, the draft contains only the undecided questions. It always
          *     gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
@@ -2199,78 +2180,6 @@ export interface paths {
          *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_strike"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/communities/{community}/polls/{poll}/check-requests/confirm": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Confirm an owner's identity in advance.
-         * @description Compare the owner's identity document with the roll first. For the next 180 days, the owner can
-         *     use the same browser to sign in and to vote with their slip. This replaces their previous check.
-         *
-         *     **Roles:** `teller`, `canvasser`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        post: operations["voting_confirm_check"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/communities/{community}/polls/{poll}/check-requests/decline": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Decline a request because the person is not the owner.
-         * @description **Roles:** `teller`, `canvasser`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        post: operations["voting_decline_check"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/communities/{community}/polls/{poll}/check-requests/look": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * See which owner is asking to be checked.
-         * @description The caller must be a teller or canvasser who is allowed to confirm this owner's identity. The
-         *     access is recorded in the audit log.
-         *
-         *     **Roles:** `teller`, `canvasser`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        post: operations["voting_look_up_check"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3711,8 +3620,8 @@ export interface paths {
         /**
          * Record the opening of ballot boxes.
          * @description The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
-         *     envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
-         *     `envelopes_unsettled` while envelopes are not accounted for.
+         *     envelope can be recorded afterwards. It therefore fails while a box does not balance, or while
+         *     a correction, a scanned envelope, a reported fault or a choice between envelopes is pending.
          *
          *     **Roles:** `chair`, `teller`.
          *
@@ -3739,7 +3648,9 @@ export interface paths {
          * @description The poll's tellers and the chair may do this after voting ends, while the count is waiting for
          *     envelopes. Once two people have entered the same details, the box's envelopes can be recorded
          *     with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
-         *     correct a confirmed box, two people send the same new details with the same `reason`.
+         *     correct a confirmed box, two people send the same new details with the same `reason`. To
+         *     reject a proposed correction, or an envelope that was scanned by mistake and is `pending`, they
+         *     send the confirmed details again with a `reason`.
          *
          *     If a correction admits a late box, its scanned envelopes are judged again. If it excludes a box,
          *     the envelopes that are already logged stay in the count, and need a ruling if they are decisive.
@@ -3987,92 +3898,6 @@ export interface paths {
          *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_look_up_envelope"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/communities/{community}/polls/{poll}/papers/offline": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /**
-         * List the envelopes that still need a second teller's entry.
-         * @description Only tellers of the poll may do this.
-         *
-         *     **Roles:** `teller`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        get: operations["papers_show_offline"];
-        /**
-         * Prepare for a network outage.
-         * @description Only tellers of the poll may do this, and only before voting ends. The paper form is at
-         *     `…/sheets/offline_form`. After this request, envelopes can still be entered after voting ends,
-         *     until the boxes are opened or, in a poll without boxes, 48 hours have passed.
-         *     During that time the count does not start,
-         *     and the log shows only hashes.
-         *
-         *     **Roles:** `teller`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        put: operations["papers_prepare_offline"];
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/communities/{community}/polls/{poll}/papers/offline/discard": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Discard the pending entries for an envelope.
-         * @description Only tellers of the poll may do this.
-         *
-         *     **Roles:** `teller`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        post: operations["papers_discard_entries"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/communities/{community}/polls/{poll}/papers/offline/entries": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Enter an envelope that arrived while the network was down.
-         * @description Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The
-         *     envelope is accepted when two tellers have entered the same data. Only tellers of the poll may
-         *     do this.
-         *
-         *     **Roles:** `teller`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        post: operations["papers_enter_envelope"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5073,28 +4898,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/communities/{community}/polls/{poll}/steps": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /**
-         * List the steps that a poll has taken.
-         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
-         *
-         *     **Read-only tokens:** accepted.
-         */
-        get: operations["polls_history"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/communities/{community}/polls/{poll}/team": {
         parameters: {
             query?: never;
@@ -5116,8 +4919,8 @@ export interface paths {
          *     `office` for the subdistrict office or residents' committee, or `owners`.
          *
          *     `key_holders` selects the trustees: `team` for any two of the three, `chair` for the chair alone
-         *     in a paper-only poll, or `others` if you appoint them separately or will prepare the opening
-         *     with `service_key`. Only the chair may do this, until the opening is prepared or, if the
+         *     in a paper-only poll, or `others` if you appoint them separately or leave the key of a paper-only
+         *     poll to the service. Only the chair may do this, until the opening is prepared or, if the
          *     service holds the key, until voting opens.
          *
          *     **Roles:** `chair`.
@@ -6432,9 +6235,9 @@ export interface paths {
          *     the upload, unless `over` is the id of the newest version. On success, the uploaded file is
          *     deleted. Only the chair and members may do this.
          *
-         *     A confirmed claim survives if the file repeats the unit's former owners or omits a unit that the
-         *     claim added. With `keep_corrections`, so do corrected owners. The response's `warnings` list
-         *     these units. Any other owner in the file applies.
+         *     Confirmed claims, corrections and deaths survive if the file shows a unit as it was before them.
+         *     The response's `warnings` list these units. Any other value in the file applies, except a phone
+         *     number that its owner or staff removed.
          *
          *     If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
          *     with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
@@ -6488,8 +6291,8 @@ export interface paths {
         put?: never;
         /**
          * List owners who have the same name and may be one person.
-         * @description There is one question for each name. Until it is answered, the owners count as different people
-         *     and polls have the warning `namesakes_unanswered`. The access is recorded in the audit log.
+         * @description There is one question for each name. Until it is answered, a poll that includes these owners can
+         *     neither publish its roll nor be announced. The access is recorded in the audit log.
          *
          *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
@@ -6957,8 +6760,8 @@ export interface paths {
         put?: never;
         /**
          * Create a password reset link for a staff member.
-         * @description The caller must be allowed to grant every role that the account has. If the service uses SMS
-         *     template set 4, the account holder is notified by SMS.
+         * @description The caller must be allowed to grant every role that the account has. The account holder is
+         *     notified by SMS.
          *
          *     **Roles:** `chair`, `operator`.
          *
@@ -9679,23 +9482,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/public/notices/{digest}/text": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** Get the notice as plain text. */
-        get: operations["public_notice_text"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/public/places": {
         parameters: {
             query?: never;
@@ -10010,29 +9796,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/public/polls/{poll}/cast-sessions/request": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Ask for a paper ballot or a new slip, using the current slip.
-         * @description Notifies staff; nothing is voided. No second factor is needed. A repeated request creates no
-         *     duplicate.
-         *
-         *     **Authentication:** `session` in the request body.
-         */
-        post: operations["voting_request_with_slip"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/public/polls/{poll}/cast-sessions/token": {
         parameters: {
             query?: never;
@@ -10295,26 +10058,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/public/polls/{poll}/nominations/code/again": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Request the code again.
-         * @description This is possible only once, and at least a minute after the first request.
-         */
-        post: operations["nominations_ask_again"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/public/polls/{poll}/nominations/forms": {
         parameters: {
             query?: never;
@@ -10568,48 +10311,6 @@ export interface paths {
         get: operations["counting_record"];
         put?: never;
         post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/public/polls/{poll}/record/code": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Request an SMS code for access to a record that is no longer public.
-         * @description The code is sent to the owner's phone number on the newest roll. The response does not reveal
-         *     whether there is such a number.
-         */
-        post: operations["counting_request_record_code"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/public/polls/{poll}/record/pass": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Exchange the SMS code for a download token.
-         * @description The token gives access to the record and its archives for an hour. The audit log records each
-         *     download and the owner's unit.
-         */
-        post: operations["counting_create_record_pass"];
         delete?: never;
         options?: never;
         head?: never;
@@ -10977,26 +10678,6 @@ export interface paths {
         get: operations["public_show_sms_state"];
         put?: never;
         post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/public/trustee/count": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Get the progress of a count as a trustee.
-         * @description **Authentication:** `secret` in the request body.
-         */
-        post: operations["counting_look"];
         delete?: never;
         options?: never;
         head?: never;
@@ -11627,10 +11308,8 @@ export interface components {
              * @example 湖光小区
              */
             name: string;
-            office?: components["schemas"]["IgnoredField"];
             /** @description Send `true` once somebody has read what the place allows. This ends the `check_place` task. */
             place_checked?: boolean;
-            rehearsal_of?: components["schemas"]["IgnoredField"];
             /**
              * @description The local rule set. `GET /api/v1/public/places` lists them, with what each place allows.
              *     Changing it also changes the rules of the community's drafts.
@@ -11638,36 +11317,33 @@ export interface components {
              */
             rules: string;
             /**
-             * @description IANA name of the time zone.
-             * @default Asia/Shanghai
+             * @description IANA name of the time zone. If omitted, the current value is kept, which is `Asia/Shanghai`
+             *     for a new community.
              */
-            time_zone: string;
-            unsupported_place?: ("guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan") | null;
-            wipe_at?: components["schemas"]["IgnoredField"];
+            time_zone?: string | null;
+            unsupported_place?: components["schemas"]["UnsupportedPlace"] | null;
         };
         /** @description A poll's texts and questions. */
         AboutPoll: {
             /** @description The attachments that apply to the whole poll. */
             annexes?: components["schemas"]["Annex"][];
-            ballot?: ("secret" | "signed") | null;
-            began_from?: components["schemas"]["IgnoredField"];
-            convener?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
-            decided_nothing?: components["schemas"]["IgnoredField"];
+            ballot?: components["schemas"]["BallotKind"] | null;
+            convener?: components["schemas"]["Convener"] | null;
             /** @description The buildings and stairwells to limit the vote to. Omit this if the whole community votes. */
             extent?: components["schemas"]["ExtentPart"][];
             /**
              * @description Whether this is the community's first meeting, whose notices cite additional local articles.
-             *     If omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
+             *     If omitted, a poll keeps its value. A new poll is a first meeting if the community has never
+             *     had a committee, and either the preparatory group convenes it or no other poll is public.
              */
             first_meeting?: boolean | null;
-            follows?: components["schemas"]["IgnoredField"];
             /** @description The questions, in the order of the ballot. */
             items: components["schemas"]["NewItem"][];
-            offer_seed?: components["schemas"]["IgnoredField"];
             /**
              * @description Whether owners vote only on paper. Requests for slips and voting sessions then fail with
              *     `paper_only`. This cannot be changed once the roll is published. If omitted, the current
-             *     value is kept, which is false for a new poll.
+             *     value is kept. A new poll uses only paper if its ballots are signed by default, if local law
+             *     prescribes the official platform, or if the service has no public address.
              */
             paper_only?: boolean | null;
             /**
@@ -11675,10 +11351,6 @@ export interface components {
              *     the petition's deadline into account. If omitted, the current value is kept.
              */
             petition?: string | null;
-            posts_choices?: components["schemas"]["IgnoredField"];
-            relayed_by?: components["schemas"]["IgnoredField"];
-            run_off?: components["schemas"]["IgnoredField"];
-            struck?: components["schemas"]["IgnoredField"];
             /** @description The poll's description. It can be empty. */
             text?: string;
             /**
@@ -11739,8 +11411,7 @@ export interface components {
         };
         /** @description An action that was applied to a row. */
         ActionMade: {
-            /** @enum {string} */
-            action: "fix" | "leave_out" | "confirm";
+            action: components["schemas"]["ImportActionKind"];
             /** @description For `confirm`: the problem that was dismissed. */
             code?: string | null;
             /** @description The corrected column, for the action `fix`. The new text is not returned. */
@@ -11779,17 +11450,12 @@ export interface components {
         AdvanceCheck: {
             /** @description For a valid check, one entry for each running poll that covers the owner and accepts checks. */
             ballots?: components["schemas"]["CheckedBallot"][];
-            /** Format: date-time */
-            checked_at: string;
-            /**
-             * Format: date-time
-             * @description When the check was replaced or revoked, or the owner signed out everywhere.
-             */
-            ended_at?: string;
+            checked_at: components["schemas"]["DateTime"];
+            /** @description When the check was replaced or revoked, or the owner signed out everywhere. */
+            ended_at?: components["schemas"]["DateTime"];
             /** @description The name of the person who revoked the check, or made a newer one. */
             ended_by?: string;
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             id: string;
             state: components["schemas"]["AdvanceCheckState"];
             /** @description The witness's name. */
@@ -11819,11 +11485,8 @@ export interface components {
              * @description The size of the stored file.
              */
             bytes: number;
-            /**
-             * @description `image/jpeg` or `application/pdf`.
-             * @enum {string}
-             */
-            media: "image/jpeg" | "application/pdf";
+            /** @description `image/jpeg` or `application/pdf`. */
+            media: components["schemas"]["StoredMediaType"];
             /**
              * @description SHA-256 of the stored file. Images are re-encoded, so their digest differs from the
              *     upload's.
@@ -11867,10 +11530,8 @@ export interface components {
         };
         /** @description The answer to an objection. */
         AnswerShown: {
-            /** Format: date-time */
-            at: string;
-            /** @enum {string} */
-            decision: "upheld" | "partly" | "rejected";
+            at: components["schemas"]["DateTime"];
+            decision: components["schemas"]["ObjectionDecision"];
             /**
              * @description How many people and how much area the objection could affect at most. Only for objections
              *     after the announcement.
@@ -11882,11 +11543,8 @@ export interface components {
         };
         /** @description The objections that were answered by this request. */
         AnsweredObjections: {
-            /**
-             * @description What the result is now waiting for, if anything.
-             * @enum {string}
-             */
-            awaiting?: "ruling" | "recount";
+            /** @description What the result is now waiting for, if anything. */
+            awaiting?: components["schemas"]["Awaited"];
             numbers: number[];
         };
         /** @description Whether a majority was reached. */
@@ -11894,6 +11552,8 @@ export interface components {
             carried: boolean;
             standing: components["schemas"]["Standings"];
         };
+        /** @enum {string} */
+        AreaBasis: "register" | "survey" | "contract";
         /** @description The buildings assigned to a canvasser. */
         Assignment: {
             buildings: string[];
@@ -11925,6 +11585,8 @@ export interface components {
              */
             password: string;
         };
+        /** @enum {string} */
+        Awaited: "ruling" | "recount";
         BTreeMap: {
             [key: string]: string;
         };
@@ -11934,6 +11596,8 @@ export interface components {
             reason: string;
             to: components["schemas"]["EarlierState"];
         };
+        /** @enum {string} */
+        BacklogKind: "chair_missing" | "member_missing" | "roll_missing" | "imports" | "claims" | "issues_new" | "issues_open" | "issues_overdue" | "issue_replies" | "members_in_doubt" | "term_proposals" | "many_looks" | "accounts_outlived" | "list_comments" | "lists_to_close" | "poll_missing" | "next_step" | "objections" | "nominations" | "opening_blocked" | "notices_to_write" | "notice_drafts" | "notices_to_post" | "deliveries" | "voter_requests" | "door_wishes" | "envelopes" | "paper_count" | "paper_seal" | "failed_messages" | "sms_out" | "sms_signature" | "restored" | "log_waits" | "erasures" | "erasure_held" | "run_off";
         /** @description A ballot box. Its `seal` is confirmed by two people, and a `proposal` is waiting for the second. */
         BallotBox: {
             box: string;
@@ -11946,9 +11610,12 @@ export interface components {
              */
             scanned: number;
             seal?: components["schemas"]["BoxStatement"];
-            /** @enum {string} */
-            state: "unconfirmed" | "scanning" | "balanced";
+            state: components["schemas"]["BoxState"];
         };
+        /** @enum {string} */
+        BallotKind: "secret" | "signed";
+        /** @enum {string} */
+        BallotLaw: "secret" | "signed";
         /** @description The number of valid, blank and invalid ballots. */
         BallotsIn: {
             blank: components["schemas"]["Votes"];
@@ -11979,16 +11646,10 @@ export interface components {
             code: string;
             /** @description The calls that remove the blocker, for programmers. The step's error has the same `hint`. */
             hint?: components["schemas"]["Words"];
-            /**
-             * @description The legal period that blocks the step. This is also its key in `override_reasons`.
-             * @enum {string}
-             */
-            period?: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
-            /**
-             * Format: date-time
-             * @description The time at which this condition stops blocking the step.
-             */
-            until?: string;
+            /** @description The legal period that blocks the step. This is also its key in `override_reasons`. */
+            period?: components["schemas"]["LegalPeriod"];
+            /** @description The time at which this condition stops blocking the step. */
+            until?: components["schemas"]["DateTime"];
             words: components["schemas"]["Words"];
         };
         /**
@@ -12025,11 +11686,8 @@ export interface components {
             fingerprint: string;
             /** @description The community's public key. It also verifies the receipts and signed tallies of lists. */
             key: string;
-            /**
-             * Format: date-time
-             * @description When the signed log began. Older entries were added to the log at this time.
-             */
-            proved_from: string;
+            /** @description When the signed log began. Older entries were added to the log at this time. */
+            proved_from: components["schemas"]["DateTime"];
         };
         /** @description The content of a board entry. */
         BoardContent: {
@@ -12064,11 +11722,8 @@ export interface components {
             last_accounts?: components["schemas"]["LastAccounts"];
             /** @description The signers that the caller does not represent. */
             relayed: components["schemas"]["RelayedSigner"][];
-            /**
-             * @description The suggested signer.
-             * @enum {string}
-             */
-            signer: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            /** @description The suggested signer. */
+            signer: components["schemas"]["Convener"];
             /** @description The subdistrict office's name as it appears in a signature. */
             street_signature: string;
             /** @description The approved projects whose final cost can be split between the units. */
@@ -12087,8 +11742,7 @@ export interface components {
             /** @description The originally posted accounts or final cost, if this correction changes the figures. */
             first_figures?: components["schemas"]["BoardFigures"];
             id: string;
-            /** @enum {string} */
-            kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
+            kind: components["schemas"]["BoardEntryKind"];
             /**
              * Format: int64
              * @description The entry's number. Each community counts from 1, and skips numbers only after a restore.
@@ -12097,27 +11751,24 @@ export interface components {
             /**
              * @description Whether staff wrote the entry (`typed`) or the service generated it. A `result` or `setting`
              *     entry cannot be corrected or taken down.
-             * @enum {string}
              */
-            origin: "typed" | "meeting" | "term" | "result" | "setting";
-            /** Format: date-time */
-            posted_at: string;
-            /**
-             * @description The role of the person who posted the entry on behalf of another body (代录).
-             * @enum {string}
-             */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+            origin: components["schemas"]["BoardOrigin"];
+            posted_at: components["schemas"]["DateTime"];
+            /** @description The role of the person who posted the entry on behalf of another body (代录). */
+            relayed_by?: components["schemas"]["Enterer"];
             /** @description The parts of the entry that stay public after a take-down. */
             remainder?: components["schemas"]["BoardFigures"];
-            /** @enum {string} */
-            state: "posted" | "files_taken_down" | "taken_down";
+            state: components["schemas"]["BoardEntryState"];
             /** @description Present if the entry or its files were taken down. */
             taken_down?: components["schemas"]["TakeDownMark"];
-            /** Format: date-time */
-            taken_down_at?: string;
+            taken_down_at?: components["schemas"]["DateTime"];
             /** @description Whether this is a manually written entry that resembles the result of a vote. */
             typed_result: boolean;
         };
+        /** @enum {string} */
+        BoardEntryKind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
+        /** @enum {string} */
+        BoardEntryState: "posted" | "files_taken_down" | "taken_down";
         /** @description The figures of an entry, without any text written by staff. */
         BoardFigures: {
             accounts?: components["schemas"]["BoardAccounts"];
@@ -12141,6 +11792,8 @@ export interface components {
             /** @description The canonical JSON of each leaf that the checkpoint covers, oldest first. */
             leaves: string[];
         };
+        /** @enum {string} */
+        BoardOrigin: "typed" | "meeting" | "term" | "result" | "setting";
         /** @description A range of dates in the community's time zone. Both ends are included. */
         BoardPeriod: {
             /**
@@ -12174,14 +11827,6 @@ export interface components {
             /** Format: int64 */
             voted_sum: number;
         };
-        /** @description A request to take down an entry or only its files. */
-        BoardTakeDown: {
-            ground?: ("personal_data" | "abuse" | "other") | null;
-            /** @description If true, only the files are taken down and the text stays public. */
-            only_files: boolean;
-            /** @description A free-text explanation. Only supervisors can read it. */
-            reason?: string;
-        };
         /** @description A draft entry to check before posting. */
         BoardWords: {
             /** @description The entry's title and text. */
@@ -12214,8 +11859,7 @@ export interface components {
              * @description The number of envelopes in the box.
              */
             envelopes: number;
-            /** Format: date-time */
-            sealed_at: string;
+            sealed_at: components["schemas"]["DateTime"];
             /**
              * @description The tellers who recorded the sealing of this box. The box is confirmed once two tellers have
              *     done so.
@@ -12224,6 +11868,8 @@ export interface components {
             /** @description The number of the box's envelopes that were recorded as valid so far. */
             valid: number;
         };
+        /** @enum {string} */
+        BoxState: "unconfirmed" | "scanning" | "balanced";
         /** @description What one or two people stated about a box. */
         BoxStatement: {
             /** Format: int32 */
@@ -12236,8 +11882,7 @@ export interface components {
             no_late_ballots?: boolean;
             /** @description The reason, if this is a correction. */
             reason?: string;
-            /** Format: date-time */
-            sealed_at: string;
+            sealed_at: components["schemas"]["DateTime"];
             tellers: string[];
         };
         /** @description The boxes of a poll. */
@@ -12246,10 +11891,7 @@ export interface components {
             balanced?: boolean;
             /** @description Every box, including those that nobody has confirmed yet. */
             boxes?: components["schemas"]["BallotBox"][];
-            /**
-             * @description Whether some boxes are emptied only after voting ends. This is the case if paper ballots
-             *     were issued with `boxes: true`.
-             */
+            /** @description Whether paper ballots were issued for boxes, which are emptied only after voting ends. */
             emptied_afterwards: boolean;
             openings: components["schemas"]["BoxOpening"][];
             /**
@@ -12324,15 +11966,11 @@ export interface components {
              * @description The number of the random draw.
              */
             lot?: number;
-            /** Format: date-time */
-            published_at: string;
+            published_at: components["schemas"]["DateTime"];
             /** @description The reason for the manually chosen order of the names in `undecided`. */
             reason?: string;
-            /**
-             * @description The rule for the order: `strokes` (姓氏笔画) or `draw`.
-             * @enum {string}
-             */
-            rule: "strokes" | "draw";
+            /** @description The rule for the order: `strokes` (姓氏笔画) or `draw`. */
+            rule: components["schemas"]["CandidateOrderRule"];
             /**
              * Format: int64
              * @description The number of forms that were left out because their senders have not shown ID to a
@@ -12344,6 +11982,8 @@ export interface components {
             /** @description Warnings to check before anything is printed. */
             warnings: components["schemas"]["WarningShown"][];
         };
+        /** @enum {string} */
+        CandidateOrderRule: "strokes" | "draw";
         /** @description The list of candidates as it would be published now. */
         CandidateProposal: {
             /** @description Whether this list differs from the published one. If so, the list has to be published again. */
@@ -12398,7 +12038,7 @@ export interface components {
              * @description Why the candidate is removed: `withdrew` (本人退出), `ineligible` (不符合任职条件) or `died`
              *     (去世).
              */
-            cause: string;
+            cause: components["schemas"]["StrikeCause"];
             /**
              * @description The candidate's name as on the ballot. It is required so that the wrong person is not
              *     removed by mistake.
@@ -12414,8 +12054,7 @@ export interface components {
         CandidatesPublished: {
             /** @description SHA-256 of the candidates' canonical JSON. */
             digest: string;
-            /** Format: date-time */
-            published_at: string;
+            published_at: components["schemas"]["DateTime"];
         };
         /** @description Candidates who are tied, when there are not enough seats or alternate positions for all of them. */
         CandidatesTied: {
@@ -12449,18 +12088,14 @@ export interface components {
         CastCodeSent: {
             /** @description Identifies the sent code. Send it back together with the code. */
             challenge: string;
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /**
              * @description The masked phone number.
              * @example 138****5678
              */
             phone: string;
-            /**
-             * Format: date-time
-             * @description When the code will be sent.
-             */
-            sends_at: string;
+            /** @description When the code will be sent. */
+            sends_at: components["schemas"]["DateTime"];
             sms_unavailable?: components["schemas"]["SmsUnavailable"];
             /**
              * Format: int64
@@ -12478,11 +12113,8 @@ export interface components {
             ballot_notes?: components["schemas"]["Words"][];
             /** @description The voter's currently valid ballot. Missing if there is none. */
             counts?: components["schemas"]["CountsNow"];
-            /**
-             * Format: date-time
-             * @description When the session expires if no second factor is confirmed.
-             */
-            expires_at: string;
+            /** @description When the session expires if no second factor is confirmed. */
+            expires_at: components["schemas"]["DateTime"];
             /**
              * @description The error code that casting a ballot would return now. Missing if a ballot would be
              *     accepted.
@@ -12497,16 +12129,13 @@ export interface components {
              */
             lacks_phone?: boolean;
             /** @description The methods by which the voter can be identified. */
-            levels: ("sms" | "witness" | "official" | "digits")[];
+            levels: components["schemas"]["Identification"][];
             /** @description Four digits that the voter tells a witness. */
             pairing: string;
             /** @description Whether the voter has not voted and has a pending request for a paper ballot. */
             paper_requested: boolean;
-            /**
-             * @description Whether a ballot can be replaced.
-             * @enum {string}
-             */
-            revote: "no" | "once" | "until_close";
+            /** @description Whether a ballot can be replaced. */
+            revote: components["schemas"]["Revote"];
             /** @description Secret that identifies the session from now on. */
             session: string;
             /** @description The voter's estimated share of each cost. Missing if the poll has no shared costs. */
@@ -12523,23 +12152,17 @@ export interface components {
         CastToken: {
             /** @description The token to send in the header `Authorization: Bearer …`. */
             access_token: string;
-            /**
-             * Format: date-time
-             * @description When the token expires.
-             */
-            expires_at: string;
-            /**
-             * @description How the voter was identified.
-             * @enum {string}
-             */
-            level: "sms" | "witness" | "official" | "digits";
-            /**
-             * Format: date-time
-             * @description The time until which the token can be renewed with a new proof of possession.
-             */
-            renewable_until: string;
+            /** @description When the token expires. */
+            expires_at: components["schemas"]["DateTime"];
+            /** @description How the voter was identified. */
+            level: components["schemas"]["Identification"];
+            /** @description The time until which the token can be renewed with a new proof of possession. */
+            renewable_until: components["schemas"]["DateTime"];
         };
-        /** @description The content of the signed certificate. */
+        /**
+         * @description The content of the signed certificate, without any outcome that has no effect. An annulled item
+         *     lists nobody as elected, and has no `winner`, `run_off` or `sentences`.
+         */
         Certificate: {
             /**
              * @description The checkpoint that the trustees signed. It covers the log up to the entry for the paper
@@ -12568,16 +12191,17 @@ export interface components {
             /** @description SHA-256 of the rule set. */
             rules: string;
         };
+        /** @enum {string} */
+        CertifiedVerdict: "annulled" | "too_few_took_part" | "carried" | "rejected" | "no_decision" | "too_few_elected" | "tied" | "seats_empty" | "complete";
         /** @description A nonce for one proof of possession. */
         Challenge: {
-            /**
-             * Format: date-time
-             * @description When the nonce expires.
-             */
-            expires_at: string;
+            /** @description When the nonce expires. */
+            expires_at: components["schemas"]["DateTime"];
             /** @description 32 bytes in hexadecimal. */
             nonce: string;
         };
+        /** @enum {string} */
+        Channel: "electronic" | "paper" | "assisted";
         /** @description Where owners can be checked in person. */
         CheckOffer: {
             contact?: components["schemas"]["PollContact"];
@@ -12603,8 +12227,7 @@ export interface components {
         };
         /** @description A request that is waiting for a witness. */
         CheckRequest: {
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /** @description Needed to collect the result. Do not display it. */
             secret: string;
             /** @description Twelve digits to show to the witness, as text or as a QR code. */
@@ -12652,9 +12275,8 @@ export interface components {
             /**
              * @description The majority that an option needs: `ordinary` (more than half) or `special` (at least three
              *     quarters).
-             * @enum {string}
              */
-            majority: "ordinary" | "special";
+            majority: components["schemas"]["Majority"];
             /**
              * @description The votes for each option in the announced order, followed by "none of these" (都不同意) and
              *     abstentions (弃权).
@@ -12668,11 +12290,8 @@ export interface components {
             run_off: components["schemas"]["NamedOffer"][];
             /** @description Sentences that describe the turnout, the outcome, and each option. */
             sentences: components["schemas"]["SentenceSaid"][];
-            /**
-             * @description The legal category, as stated in `package.json`.
-             * @enum {string}
-             */
-            subject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            /** @description The legal category, as stated in `package.json`. */
+            subject: components["schemas"]["ItemSubject"];
             title: string;
             turnout: components["schemas"]["ItemTurnout"];
             /** @description The winning option. Missing if no option has the required majority. */
@@ -12692,9 +12311,8 @@ export interface components {
             /**
              * @description `carried` if an option has the required majority, or `rejected` if the owners turned them
              *     all down.
-             * @enum {string}
              */
-            verdict: "too_few_took_part" | "carried" | "rejected" | "no_decision";
+            verdict: components["schemas"]["MatterVerdict"];
             /** Format: int64 */
             winner?: number;
         };
@@ -12709,18 +12327,15 @@ export interface components {
              * @description `L`: taken from the statute. `S`: taken from a secondary source. `A`: a Yepiao default that
              *     is not required by law.
              */
-            basis: string;
+            basis: components["schemas"]["RuleBasis"];
             /** @description The statute and article, or a note that the value is a default. */
             source: string;
         };
         /** @description An owner registration, without personal data. */
         Claim: {
-            /** @enum {string} */
-            basis: "certificate" | "contract" | "judgment" | "inheritance" | "construction" | "handover";
-            /** Format: date-time */
-            created_at: string;
-            /** Format: date-time */
-            decided_at?: string;
+            basis: components["schemas"]["ClaimBasis"];
+            created_at: components["schemas"]["DateTime"];
+            decided_at?: components["schemas"]["DateTime"];
             /**
              * Format: date
              * @description The deadline for the staff's reply. Present only for a pending phone number change.
@@ -12731,15 +12346,11 @@ export interface components {
             is_phone_change: boolean;
             /** @description The reference number that was given to the claimant. */
             number: string;
-            /**
-             * @description The reason for a rejection.
-             * @enum {string}
-             */
-            reason?: "not_proven" | "unreadable" | "other_holder" | "unit_unknown" | "repeated" | "nothing_to_change";
+            /** @description The reason for a rejection. */
+            reason?: components["schemas"]["ClaimRejectionReason"];
             /** @description The version of the roll that contains the confirmed claim. */
             roll?: string;
-            /** @enum {string} */
-            state: "open" | "confirmed" | "rejected" | "withdrawn";
+            state: components["schemas"]["ClaimStatus"];
             unit: components["schemas"]["Unit"];
             /**
              * Format: int64
@@ -12747,6 +12358,8 @@ export interface components {
              */
             version: number;
         };
+        /** @enum {string} */
+        ClaimBasis: "certificate" | "contract" | "judgment" | "inheritance" | "construction" | "handover";
         /** @description Number and secret of a new claim. They cannot be shown again. */
         ClaimMade: {
             /**
@@ -12758,17 +12371,14 @@ export interface components {
             /** @description The secret that gives access to the claim. Send it in the `Yepiao-Secret` header. */
             secret: string;
         };
-        /**
-         * ClaimProgress
-         * @description The state of a claim.
-         */
+        /** @enum {string} */
+        ClaimRejectionReason: "not_proven" | "unreadable" | "other_holder" | "unit_unknown" | "repeated" | "nothing_to_change";
+        /** @description The state of a claim. */
         ClaimState: {
             /** @description The preparatory group's answer. */
             answer?: string;
-            /** Format: date-time */
-            created_at: string;
-            /** Format: date-time */
-            decided_at?: string;
+            created_at: components["schemas"]["DateTime"];
+            decided_at?: components["schemas"]["DateTime"];
             /**
              * Format: date
              * @description The deadline for staff to answer. Present only for a pending phone number change.
@@ -12783,20 +12393,15 @@ export interface components {
              */
             left_out?: boolean;
             number: string;
-            /**
-             * @description Reason for a rejection.
-             * @enum {string}
-             */
-            reason?: "not_proven" | "unreadable" | "other_holder" | "unit_unknown" | "repeated" | "nothing_to_change";
-            /**
-             * @description Whether the claimant may vote in a running poll that was announced before the claim.
-             * @enum {string}
-             */
-            second_review?: "waiting" | "approved" | "declined";
-            /** @enum {string} */
-            state: "open" | "confirmed" | "rejected" | "withdrawn";
+            /** @description Reason for a rejection. */
+            reason?: components["schemas"]["ClaimRejectionReason"];
+            /** @description Whether the claimant may vote in a running poll that was announced before the claim. */
+            second_review?: components["schemas"]["LateOwnerState"];
+            state: components["schemas"]["ClaimStatus"];
             unit: components["schemas"]["Unit"];
         };
+        /** @enum {string} */
+        ClaimStatus: "open" | "confirmed" | "rejected" | "withdrawn";
         /** @description A claimant's personal data. */
         Claimant: {
             /** @description The answer that was given to the claimant. */
@@ -12863,8 +12468,7 @@ export interface components {
             last_seen_at?: string | null;
             /** @description Whether you may confirm the time. */
             may_confirm: boolean;
-            /** Format: date-time */
-            now: string;
+            now: components["schemas"]["DateTime"];
             /** @description Whether confirming the time would end a vote, an objection period or a consultation. */
             passes_deadline: boolean;
         };
@@ -12873,15 +12477,9 @@ export interface components {
          *     this person.
          */
         CodeSent: {
-            /**
-             * Format: date-time
-             * @description The earliest time at which the code can be resent. It can be resent only once.
-             */
-            again_at: string;
             /** @description Identifies this request. Send it back together with the code. */
             challenge: string;
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             sms_unavailable?: components["schemas"]["SmsUnavailable"];
         };
         /** @description A signature that the initiator has collected. */
@@ -12915,8 +12513,9 @@ export interface components {
             /** @description Whether each candidate was voted on separately (for, against or abstain). */
             each: boolean;
             /**
-             * @description Candidates with enough votes no matter how ties are resolved, ordered by rank. They are
-             *     listed even if nobody takes a seat, so read `winners` in the result's `items` instead.
+             * @description Candidates with enough votes no matter how ties are resolved, ordered by rank. Empty if
+             *     the item was annulled or no committee was formed. `winners` in the result's `items` also has
+             *     those who won a seat by lot.
              */
             elected: components["schemas"]["CandidateRanked"][];
             /**
@@ -12992,6 +12591,10 @@ export interface components {
              */
             version: number;
         };
+        /** @enum {string} */
+        CommitteeOffice: "director" | "deputy" | "member";
+        /** @enum {string} */
+        CommitteeProblem: "out_of_office" | "too_few_members";
         /**
          * @description An election's outcome under one rule for blank and invalid ballots. Candidates are identified by
          *     their zero-based position in the published order.
@@ -13004,14 +12607,17 @@ export interface components {
             participation: components["schemas"]["Standings"];
             ties: components["schemas"]["CandidatesTied"][];
             took_part: components["schemas"]["Votes"];
-            /** @enum {string} */
-            verdict: "too_few_took_part" | "too_few_elected" | "tied" | "seats_empty" | "complete";
+            verdict: components["schemas"]["CommitteeVerdict"];
         };
         /** @description The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule. */
         CommitteeReadings: {
             by_rule: components["schemas"]["CommitteeRead"];
             otherwise: components["schemas"]["CommitteeRead"];
         };
+        /** @enum {string} */
+        CommitteeVerdict: "too_few_took_part" | "too_few_elected" | "tied" | "seats_empty" | "complete";
+        /** @enum {string} */
+        CommitteeVote: "up_to_seats" | "each";
         /** @description One answer to several objections. */
         CommonAnswer: {
             /**
@@ -13019,15 +12625,13 @@ export interface components {
              *     announcement.
              */
             answer: components["schemas"]["NewAnswer"];
-            awaiting?: components["schemas"]["IgnoredField"];
             /** @description The objections' numbers. Objections that are already answered are not changed. */
             numbers: number[];
         };
         /** @description A community. */
         Community: {
             address: string;
-            /** Format: date-time */
-            created_at: string;
+            created_at: components["schemas"]["DateTime"];
             /**
              * Format: date
              * @description The day on which the preparatory group was formed.
@@ -13043,16 +12647,10 @@ export interface components {
             rules: string;
             /** @description IANA name of the time zone. */
             time_zone: string;
-            /**
-             * @description The community's place, if Yepiao has no rule set for it.
-             * @enum {string}
-             */
-            unsupported_place?: "guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan";
-            /**
-             * Format: date-time
-             * @description When the rehearsal will be deleted.
-             */
-            wipe_at?: string;
+            /** @description The community's place, if Yepiao has no rule set for it. */
+            unsupported_place?: components["schemas"]["UnsupportedPlace"];
+            /** @description When the rehearsal will be deleted. */
+            wipe_at?: components["schemas"]["DateTime"];
         };
         /** @description The caller's pending tasks in a community. */
         CommunityWork: {
@@ -13086,21 +12684,17 @@ export interface components {
             polls: components["schemas"]["PollWork"][];
             /** @description If this community is a rehearsal, the real community that it belongs to. */
             rehearsal_of?: string;
-            /**
-             * Format: date-time
-             * @description If this is a rehearsal, the time when it is deleted.
-             */
-            rehearsal_until?: string;
+            /** @description If this is a rehearsal, the time when it is deleted. */
+            rehearsal_until?: components["schemas"]["DateTime"];
             /** @description The caller's roles in the community. Empty if the caller is only an operator. */
-            roles: ("chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor")[];
-            /**
-             * @description The caller's own office on the committee. Missing if they have no seat.
-             * @enum {string}
-             */
-            seat?: "director" | "deputy" | "member";
+            roles: components["schemas"]["Role"][];
+            /** @description The caller's own office on the committee. Missing if they have no seat. */
+            seat?: components["schemas"]["CommitteeOffice"];
             /** @description Tasks that do not belong to a poll. */
             tasks: components["schemas"]["Task"][];
         };
+        /** @enum {string} */
+        CompanyDecision: "plan" | "dismissal" | "renewal" | "hire" | "other";
         /** @description A request to confirm a claim. It also says how the roll changes. */
         Confirmation: {
             /** @description The answer for the claimant. */
@@ -13145,11 +12739,10 @@ export interface components {
             /** @description The phone number. Missing if the person did not provide one. */
             phone?: string | null;
         };
-        /** @description A trustee's link. */
-        CountByLink: {
-            /** @description The part of the link after `#`. */
-            secret: string;
-        };
+        /** @enum {string} */
+        Convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+        /** @enum {string} */
+        CountMethod: "independent" | "read_aloud";
         /** @description The count as a trustee sees it. */
         CountOfTrustee: {
             count: components["schemas"]["CountShown"];
@@ -13198,6 +12791,8 @@ export interface components {
          * @enum {string}
          */
         CountStage: "voting" | "paper" | "adding" | "signing" | "decrypting" | "opening" | "counted" | "cancelled";
+        /** @enum {string} */
+        CountStep: "entered" | "uploaded";
         /** @description A number of people and the total area that they own, in 0.01 m². */
         Counted: {
             /** Format: int64 */
@@ -13208,11 +12803,10 @@ export interface components {
         /** @description The progress of the count: paper ballots and trustees. */
         CountingNow: {
             /**
-             * Format: date-time
              * @description The deadline for entering envelopes from ballot boxes. Present only while the count waits
              *     for these envelopes.
              */
-            entries_until?: string;
+            entries_until?: components["schemas"]["DateTime"];
             /**
              * @description Whether the paper ballots still have to be counted, or their tally sheet still has to be
              *     sealed.
@@ -13227,12 +12821,13 @@ export interface components {
         };
         /** @description A voter's currently valid ballot. */
         CountsNow: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             on_paper: boolean;
             /** @description The tracker (查票码) of an electronic ballot. Missing for a paper ballot. */
             tracker?: string;
         };
+        /** @enum {string} */
+        Coverage: "unknown" | "partial" | "complete";
         /** @description A request that was recorded. */
         CreatedOwnRequest: {
             request: components["schemas"]["OwnRequest"];
@@ -13257,6 +12852,8 @@ export interface components {
              */
             secret: string;
         };
+        /** @enum {string} */
+        CredentialMaker: "authority" | "service";
         /** @description How long a community's personal data is kept, and what will be erased next. */
         DataRetention: {
             /**
@@ -13270,6 +12867,8 @@ export interface components {
             /** @description The erasures that are due within 30 days, earliest first. */
             upcoming: components["schemas"]["UpcomingErasure"][];
         };
+        /** Format: date-time */
+        DateTime: string;
         /** @description A range of days in local time, including the first and the last day. */
         Days: {
             /**
@@ -13287,15 +12886,13 @@ export interface components {
         DealingShown: {
             /** @description Present and true if this was recorded after the result was filed, so it can be deleted. */
             after_filing?: boolean;
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /**
              * @description Present and true if this is a submission or an acceptance dated before the day of the count.
              *     Such an entry does not satisfy any deadline.
              */
             before_count?: boolean;
-            /** @enum {string} */
-            event: "asked" | "handed_in" | "returned" | "accepted" | "refused";
+            event: components["schemas"]["OfficeEvent"];
             id: string;
             office: string;
             /**
@@ -13314,10 +12911,8 @@ export interface components {
         };
         /** @description A decision about a row. */
         DecisionTaken: {
-            /** @enum {string} */
-            action: "fix" | "leave_out" | "confirm";
-            /** Format: date-time */
-            at: string;
+            action: components["schemas"]["ImportActionKind"];
+            at: components["schemas"]["DateTime"];
             /** @description The account that made the decision. */
             by: string;
             /** @description For `confirm`: the problem that was dismissed. */
@@ -13336,19 +12931,19 @@ export interface components {
         DeliveryListed: {
             /** @description Whether the delivered slip is the voter's currently valid one. */
             current: boolean;
-            /** Format: date-time */
-            handed_at: string;
+            handed_at: components["schemas"]["DateTime"];
             /** @description The account that delivered the slip. */
             handed_by: string;
-            /** @enum {string} */
-            how: "in_person" | "household" | "letterbox" | "post";
+            how: components["schemas"]["HandedHow"];
             id: string;
-            /** Format: date-time */
-            recorded_at: string;
+            recorded_at: components["schemas"]["DateTime"];
             /** @description The account that recorded the delivery. */
             recorded_by: string;
-            /** @enum {string} */
-            taken_back?: "came_back" | "other_slip" | "other_person" | "other";
+            /**
+             * @description Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it
+             *     is correct.
+             */
+            taken_back?: components["schemas"]["WhyTakenBack"];
         };
         /** @description A correction of a delivery record. */
         DeliveryMistake: {
@@ -13363,8 +12958,7 @@ export interface components {
         DeliveryRecorded: {
             /** @description The same flat as `room`, as a structured address. */
             address: components["schemas"]["Address"];
-            /** Format: date-time */
-            handed_at: string;
+            handed_at: components["schemas"]["DateTime"];
             /** @description The account that delivered the slip. */
             handed_by: string;
             /** @description The id of the delivery record. */
@@ -13391,8 +12985,7 @@ export interface components {
         /** @description An envelope that counts, although a fault was found after it was recorded. */
         DisputedEnvelope: {
             address: components["schemas"]["Address"];
-            /** @enum {string} */
-            because: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
+            because: components["schemas"]["InvalidReason"];
             /** @description The names of those who found the fault. */
             by: string[];
             /** @description Whether the caller found the fault, and is waiting for somebody else to confirm it. */
@@ -13410,11 +13003,8 @@ export interface components {
         };
         /** @description A duty that was marked as done. */
         DoneTask: {
-            /**
-             * Format: date-time
-             * @description When the duty was marked as done.
-             */
-            at: string;
+            /** @description When the duty was marked as done. */
+            at: components["schemas"]["DateTime"];
             /** @description The duty. */
             kind: string;
             subject: string;
@@ -13446,11 +13036,8 @@ export interface components {
             /** @description The id of the voter's printed slip that is currently valid. */
             slip?: string;
             stair: string;
-            /**
-             * @description The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
-             * @enum {string}
-             */
-            state: "handed_over" | "sent" | "not_sent" | "waiting" | "void";
+            /** @description The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot. */
+            state: components["schemas"]["SlipDeliveryState"];
             /** @description The visits, oldest first, without withdrawn ones. */
             visits: components["schemas"]["Visit"][];
         };
@@ -13458,11 +13045,8 @@ export interface components {
         DoorList: {
             /** @description The households, in the order of the roll. */
             doors: components["schemas"]["Door"][];
-            /**
-             * Format: date-time
-             * @description The server time, which a phone uses to correct its own clock.
-             */
-            now: string;
+            /** @description The server time, which a phone uses to correct its own clock. */
+            now: components["schemas"]["DateTime"];
             /** @description Whether the poll is on paper only. Visits then cannot record a delivery. */
             paper_only?: boolean;
             photo_rule: components["schemas"]["PhotoRule"];
@@ -13483,21 +13067,16 @@ export interface components {
         DoorRequest: {
             /** @description Whether the owner is away and expects a call instead of a visit. */
             away: boolean;
-            /**
-             * Format: date-time
-             * @description The time by which the owner was promised a visit or a call.
-             */
-            due: string;
-            /** @enum {string} */
-            state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
+            /** @description The time by which the owner was promised a visit or a call. */
+            due: components["schemas"]["DateTime"];
+            state: components["schemas"]["RequestState"];
             wants: components["schemas"]["VoterWants"];
         };
         /** @description One of a voter's valid envelopes. */
         DoubleEnvelope: {
             /** @description Whether this is the envelope that currently counts. */
             counts: boolean;
-            /** Format: date-time */
-            issued_at: string;
+            issued_at: components["schemas"]["DateTime"];
             /** @description The name of the teller who issued the ballot. */
             issued_by: string;
             /** @description Whether it was issued after another of these envelopes. */
@@ -13523,11 +13102,8 @@ export interface components {
         };
         /** @description An accepted nomination that conflicts with the latest roll. */
         DoubtedCandidate: {
-            /**
-             * @description Whether the candidate is missing from the roll or is nominated twice.
-             * @enum {string}
-             */
-            doubt: "not_on_roll" | "duplicate";
+            /** @description Whether the candidate is missing from the roll or is nominated twice. */
+            doubt: components["schemas"]["RollDoubt"];
             /** @description The candidate's name. */
             name: string;
             /** @description The nomination's id. */
@@ -13547,33 +13123,23 @@ export interface components {
         DroppedCandidate: {
             /** @description The candidate's position in the published order, starting at 0. */
             candidate: number;
-            /**
-             * @description Why the chair removed the nominee. Missing unless they were removed.
-             * @enum {string}
-             */
-            removal?: "died" | "not_on_roll" | "duplicate";
-            /**
-             * @description Either `withdrawn` or `rejected`.
-             * @enum {string}
-             */
-            standing: "awaits_consent" | "in_review" | "accepted" | "rejected" | "withdrawn";
+            /** @description Why the chair removed the nominee. Missing unless they were removed. */
+            removal?: components["schemas"]["RemovalCause"];
+            /** @description Either `withdrawn` or `rejected`. */
+            standing: components["schemas"]["NominationStatus"];
         };
         /** @description A place where a frozen notice no longer has to be posted. */
         DroppedPlace: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             place: string;
             /** @description The chair's reason. */
             reason: string;
         };
         /** @description A poll step that the service runs automatically at a scheduled time. */
         Due: {
-            /** @enum {string} */
-            action: "open" | "close" | "final";
-            /** Format: date-time */
-            at: string;
-            /** Format: date-time */
-            done_at?: string;
+            action: components["schemas"]["TimerAction"];
+            at: components["schemas"]["DateTime"];
+            done_at?: components["schemas"]["DateTime"];
             /** @description The error code, if the step failed at its scheduled time. */
             refused?: string;
         };
@@ -13583,6 +13149,10 @@ export interface components {
             /** Format: date */
             day: string;
         };
+        /** @enum {string} */
+        Duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
+        /** @enum {string} */
+        DutyMeasure: "people" | "both" | "either";
         /**
          * @description The states to which a poll can return.
          * @enum {string}
@@ -13616,16 +13186,12 @@ export interface components {
         ElectionScope: "whole" | "vacancies";
         /** @description The time at which voting ends. */
         EndShown: {
-            /** Format: date-time */
-            ends: string;
+            ends: components["schemas"]["DateTime"];
         };
         /** @description A remembered owner who must sign in with a new code. */
         EndedSignIn: {
-            /**
-             * Format: date-time
-             * @description When the number was last changed. Present only if `reason` is `number_changed`.
-             */
-            changed_at?: string;
+            /** @description When the number was last changed. Present only if `reason` is `number_changed`. */
+            changed_at?: components["schemas"]["DateTime"];
             /** @description The in-person check with which the owner signed in, if they did not use a code. */
             check?: components["schemas"]["AdvanceCheck"];
             id: string;
@@ -13650,6 +13216,8 @@ export interface components {
             /** @description False if the owner had signed already. */
             is_new: boolean;
         };
+        /** @enum {string} */
+        Enterer: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
         /** @description A choice of envelope that is waiting for a second person. */
         EnvelopeChoice: {
             /** @description The name of the person who chose it. */
@@ -13658,22 +13226,15 @@ export interface components {
             mine: boolean;
             serial: string;
         };
-        /** @description The result of entering an envelope. */
-        EnvelopeEntered: {
-            /** @enum {string} */
-            state: "waiting";
-        } | {
-            /** @enum {string} */
-            state: "differing";
-        } | {
-            received: components["schemas"]["PaperReceived"];
-            /** @enum {string} */
-            state: "decided";
-        };
         /** @description The envelopes that need a second look. */
         EnvelopeReview: {
             disputed?: components["schemas"]["DisputedEnvelope"][];
             doubles: components["schemas"]["DoubleReturn"][];
+            /**
+             * @description The envelopes that were scanned after their box had reached its number. The opening waits
+             *     until they are recorded, or until two people confirm the same number again.
+             */
+            pending: components["schemas"]["FoundEnvelope"][];
             rejected: components["schemas"]["RejectedEnvelope"][];
         };
         /**
@@ -13681,15 +13242,6 @@ export interface components {
          * @enum {string}
          */
         EnvelopeSeen: "sound" | "by_voter" | "by_agent" | "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other";
-        /** @description An envelope that still needs matching entries from two tellers. */
-        EnvelopeWaiting: {
-            serial: string;
-            /**
-             * @description The tellers who have entered this envelope. If more than one is listed, their entries do not
-             *     match.
-             */
-            tellers: string[];
-        };
         /** @description A legal hold: nothing is erased while a dispute is open. */
         ErasureHold: {
             /**
@@ -13698,9 +13250,10 @@ export interface components {
              */
             by_supervisor: boolean;
             reason: string;
-            /** Format: date-time */
-            since: string;
+            since: components["schemas"]["DateTime"];
         };
+        /** @enum {string} */
+        ErasureKind: "poll" | "list" | "roll" | "import" | "claim" | "issue";
         /** @description Addresses on the newest roll, without any information about the owners. */
         EstateFlats: {
             /** @description The building names. Empty if there is no roll. */
@@ -13710,11 +13263,8 @@ export interface components {
         };
         /** @description A public poll of a community. */
         EstatePoll: {
-            /**
-             * Format: date-time
-             * @description When voting ends. Missing until the date is announced.
-             */
-            closes?: string;
+            /** @description When voting ends. Missing until the date is announced. */
+            closes?: components["schemas"]["DateTime"];
             /**
              * @description Whether the count has left every question undecided. Such a poll still becomes final, but
              *     there is no result to file.
@@ -13732,18 +13282,14 @@ export interface components {
              *     until the poll is cancelled.
              */
             never_began?: boolean;
-            /**
-             * Format: date-time
-             * @description When voting begins. Missing until the date is announced.
-             */
-            opens?: string;
+            /** @description When voting begins. Missing until the date is announced. */
+            opens?: components["schemas"]["DateTime"];
             /**
              * @description Whether voting did not begin at the announced time, or will not begin automatically because
              *     the notice was posted late.
              */
             start_delayed?: boolean;
-            /** @enum {string} */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            state: components["schemas"]["Phase"];
             /** @description The poll's title. If only some buildings or stairwells vote, their names follow. */
             title: string;
         };
@@ -13760,8 +13306,8 @@ export interface components {
         EstateTask: {
             /** @description The name of the related poll, meeting or period, in Chinese. */
             about?: string;
-            /** @enum {string} */
-            area: "poll" | "list" | "term" | "meeting" | "board" | "issue" | "petition" | "roll" | "estate";
+            /** @description The task's category. More categories may be added later. */
+            area: components["schemas"]["TaskArea"];
             /** @description The label of the task's button. */
             button: components["schemas"]["Words"];
             /**
@@ -13809,14 +13355,11 @@ export interface components {
             /** @description The id of the related poll. */
             poll?: string;
             /** @description The roles that may perform the task. */
-            roles: ("chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor")[];
+            roles: components["schemas"]["Role"][];
             /** @description The path of the task's screen in the staff console, relative to the community or to `poll`. */
             screen: string;
-            /**
-             * @description The poll step that completes the task.
-             * @enum {string}
-             */
-            step?: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
+            /** @description The poll step that completes the task. */
+            step?: components["schemas"]["StepAction"];
             /**
              * @description Distinguishes tasks of the same kind. This is a duty's subject, a notice's kind or a
              *     member's id.
@@ -13825,12 +13368,14 @@ export interface components {
             /**
              * @description The duty that the caller can mark as done, identified together with `subject`. Missing if
              *     the task cannot be marked as done manually.
-             * @enum {string}
              */
-            tickable_duty?: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
+            tickable_duty?: components["schemas"]["Duty"];
             title: components["schemas"]["Words"];
-            /** @enum {string} */
-            urgency: "blocking" | "overdue" | "soon" | "normal" | "optional";
+            /**
+             * @description `blocking`: the task is holding up voting or counting, or will within a week. `optional`:
+             *     the task is only a suggestion or a notification.
+             */
+            urgency: components["schemas"]["TaskUrgency"];
             /** @description A short description of when the task is due or how long it has been pending. */
             when?: components["schemas"]["Words"];
         };
@@ -13865,6 +13410,8 @@ export interface components {
             /** @description Missing unless the caller may begin a poll. */
             voting_years?: components["schemas"]["VotingYears"];
         };
+        /** @enum {string} */
+        EventType: "roll.changed" | "registration.submitted" | "registration.decided" | "nomination.submitted" | "nomination.accepted" | "candidates.published" | "poll.changed" | "poll.announced" | "poll.opened" | "poll.quorum_reached" | "poll.closed" | "poll.cancelled" | "result.published" | "result.corrected" | "result.final" | "feed.restored";
         /** @description The details that a witness compares with the voter's identity document. */
         ExpectedVoter: {
             /** @description Whether the voter is the developer. */
@@ -13910,13 +13457,9 @@ export interface components {
             data: components["schemas"]["FeedEventData"];
             /** @description Never used again, even after a restore. A webhook sends it as `webhook-id`. */
             id: string;
-            /**
-             * Format: date-time
-             * @description When it happened, by the service's clock. Do not sort events by it.
-             */
-            timestamp: string;
-            /** @enum {string} */
-            type: "roll.changed" | "registration.submitted" | "registration.decided" | "nomination.submitted" | "nomination.accepted" | "candidates.published" | "poll.changed" | "poll.announced" | "poll.opened" | "poll.quorum_reached" | "poll.closed" | "poll.cancelled" | "result.published" | "result.corrected" | "result.final" | "feed.restored";
+            /** @description When it happened, by the service's clock. Do not sort events by it. */
+            timestamp: components["schemas"]["DateTime"];
+            type: components["schemas"]["EventType"];
         };
         /** @description The ids of what an event is about. Which of them are present depends on the event's type. */
         FeedEventData: {
@@ -13964,6 +13507,11 @@ export interface components {
             lacks_box_photos: boolean;
             minutes: components["schemas"]["Minutes"];
             /**
+             * Format: int64
+             * @description The version of `minutes`. Put it in quotation marks when you send it in `If-Match`.
+             */
+            minutes_version: number;
+            /**
              * @description The same `warnings` that the route `…/road` returns. They also appear on the printed
              *     checklist.
              */
@@ -13980,6 +13528,10 @@ export interface components {
             outdated_files?: number;
             zh: string;
         };
+        /** @enum {string} */
+        FindingLevel: "good" | "note" | "bad";
+        /** @enum {string} */
+        FindingTopic: "secrets" | "messages" | "real_names" | "site" | "proxy" | "certificate" | "disk" | "backup" | "database" | "audit_log" | "clock" | "holidays" | "alerts";
         /** @description A flat, its voting weight, and its owner's status in ongoing polls. */
         FlatCard: {
             /** @description Ownership claims for the flat, oldest first. Missing for callers who may not see claims. */
@@ -13995,11 +13547,7 @@ export interface components {
         };
         /** @description A flat and its owners. Omitted fields stay as they are. */
         FlatContent: {
-            /**
-             * @description The source of the area: `register`, `survey` or `contract`. The default for a new flat is
-             *     `contract`.
-             */
-            area_basis?: string | null;
+            area_basis?: components["schemas"]["AreaBasis"] | null;
             /**
              * Format: int64
              * @description The area in 0.01 m². A new flat needs it.
@@ -14015,7 +13563,7 @@ export interface components {
             room?: components["schemas"]["IgnoredField"];
             stair?: components["schemas"]["IgnoredField"];
             unreadable?: components["schemas"]["IgnoredField"];
-            use?: ("residential" | "shop" | "parking" | "storage") | null;
+            use?: components["schemas"]["UnitUse"] | null;
         };
         /** @description An owner of a flat. */
         FlatOwner: {
@@ -14041,6 +13589,8 @@ export interface components {
             /** @description The sender reads this and may be a stranger, so do not say what the roll contains. */
             reason: string;
         };
+        /** @enum {string} */
+        FormState: "ready" | "bulk" | "unmatched" | "duplicate" | "dismissed";
         /** @description The nomination form as submitted. */
         FormTold: {
             /** @description The same flat as `unit`, as a structured address. */
@@ -14056,7 +13606,7 @@ export interface components {
             political_status?: string;
             publishable: boolean;
             resume: string;
-            sex: string;
+            sex: components["schemas"]["Sex"];
             statements: components["schemas"]["StatementAnswers"];
             /** @description The unit's address, formatted for display. */
             unit: string;
@@ -14064,11 +13614,8 @@ export interface components {
         /** @description An envelope that was looked up by its serial. */
         FoundEnvelope: {
             address: components["schemas"]["Address"];
-            /**
-             * @description Missing if the envelope has not been recorded.
-             * @enum {string}
-             */
-            fate?: "valid" | "void" | "duplicate";
+            /** @description Missing if the envelope has not been recorded. */
+            fate?: components["schemas"]["PaperStatus"];
             serial: string;
         };
         /** @description A voter who was issued a paper ballot. */
@@ -14085,8 +13632,7 @@ export interface components {
         };
         /** @description A confirmed signature list. */
         HandOutList: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /** @description The name of the person who confirmed the list. */
             by: string;
             /** @description The number of voters whose hand-out the list records. */
@@ -14132,11 +13678,8 @@ export interface components {
         };
         /** @description An issue as the staff and the property company see it. */
         HandledIssue: components["schemas"]["PublicIssue"] & {
-            /**
-             * Format: date-time
-             * @description When the reporter last added to the text, if they did.
-             */
-            added_at?: string;
+            /** @description When the reporter last added to the text, if they did. */
+            added_at?: components["schemas"]["DateTime"];
             /** @description The reporter's masked name, for example `王**`. The property company does not get it. */
             name?: string;
             /**
@@ -14149,11 +13692,8 @@ export interface components {
         HandledIssues: {
             /** @description The items, in a fixed order. */
             items: (components["schemas"]["PublicIssue"] & {
-                /**
-                 * Format: date-time
-                 * @description When the reporter last added to the text, if they did.
-                 */
-                added_at?: string;
+                /** @description When the reporter last added to the text, if they did. */
+                added_at?: components["schemas"]["DateTime"];
                 /** @description The reporter's masked name, for example `王**`. The property company does not get it. */
                 name?: string;
                 /**
@@ -14173,9 +13713,8 @@ export interface components {
             /**
              * @description The suggested convener. This is the owners' committee while it is in office, the residents'
              *     committee once that term has ended, and otherwise the earlier poll's convener.
-             * @enum {string}
              */
-            convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            convener: components["schemas"]["Convener"];
             /**
              * @description Whether the earlier poll's personal data has been erased, including its contact, notices and
              *     appointments.
@@ -14212,8 +13751,7 @@ export interface components {
         HandoverStaff: {
             account: string;
             name: string;
-            /** @enum {string} */
-            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
+            role: components["schemas"]["Role"];
         };
         /** @description The trustees of the earlier poll. */
         HandoverTrustees: {
@@ -14232,8 +13770,7 @@ export interface components {
             buildings: string[];
             /** @description The community's id. */
             community: string;
-            /** @enum {string} */
-            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
+            role: components["schemas"]["Role"];
         };
         /** @description A receipt that will be recorded when the log is resumed. */
         HeldReceipt: {
@@ -14242,6 +13779,15 @@ export interface components {
              *     vote again.
              */
             has_vote: boolean;
+        };
+        /** @description A reply from the property company that staff have not approved yet. */
+        HeldReply: {
+            /**
+             * Format: int64
+             * @description Its position among the issue's replies, from 1.
+             */
+            reply: number;
+            text: string;
         };
         /** @description A holiday of up to 14 consecutive days. The New Year holiday may begin in December. */
         HolidayDays: {
@@ -14280,8 +13826,7 @@ export interface components {
         /** @description A list and the owner's response to it. */
         HomeList: {
             id: string;
-            /** @enum {string} */
-            purpose: "opinion" | "comments" | "petition" | "signed_vote";
+            purpose: components["schemas"]["ListPurpose"];
             response?: components["schemas"]["HomeResponse"];
             /** @description Whether the flats have co-owners, who may have given the response. */
             shared: boolean;
@@ -14293,8 +13838,7 @@ export interface components {
         HomeResponse: {
             /** @description How many of these comments have an answer. */
             answered: number;
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /** @description The options that were chosen in a survey. Always empty for a recorded vote. */
             chosen: string[];
             /** @description The number of comments on a draft. */
@@ -14317,8 +13861,7 @@ export interface components {
             area: number;
             /** @description The masked names of the other right holders. */
             co_owners: string[];
-            /** @enum {string} */
-            purpose: "residential" | "shop" | "parking" | "storage";
+            purpose: components["schemas"]["UnitUse"];
         };
         /** @description Where a frozen notice has been posted so far. */
         Hung: {
@@ -14327,17 +13870,22 @@ export interface components {
             /** @description The places for which no photo of the posted notice has been uploaded. */
             missing: string[];
             /**
-             * Format: date-time
              * @description The time from which the notice has been on display at all required locations. Omitted if it
              *     is missing from any of them.
              */
-            since?: string;
+            since?: components["schemas"]["DateTime"];
         };
+        /** @enum {string} */
+        Identification: "sms" | "witness" | "official" | "digits";
+        /** @enum {string} */
+        IdentityKind: "person" | "organisation";
         /**
-         * @description A read-only field of the corresponding response. Any value is accepted and ignored, so that
-         *     clients can send back an object exactly as they received it.
+         * @description A read-only field of a flat. Any value is accepted and ignored, so that a program can fetch a
+         *     flat, change it and send it back.
          */
         IgnoredField: unknown;
+        /** @enum {string} */
+        ImportActionKind: "fix" | "leave_out" | "confirm";
         /** @description One problem of an import and the rows that have it. A row may have several problems. */
         ImportCause: {
             /** @description The problem's code, the same as in a row's list of reasons. */
@@ -14352,7 +13900,7 @@ export interface components {
             may_be_confirmed: boolean;
             /** @description The number of rows that have this problem. */
             rows: number;
-            topic?: ("outdated" | "odd_place" | "one_number" | "number_twice" | "name_comma" | "name_lines" | "name_picture") | null;
+            topic?: components["schemas"]["ImportTopic"] | null;
             /** @description The text that all affected cells contain, such as `空置`. Missing if the cells differ. */
             word?: string;
         };
@@ -14394,7 +13942,7 @@ export interface components {
             removed: number;
             /** @description The number of units in the `base` version. */
             units_before: number;
-            /** @description The units that keep their current owners despite the file. Missing if there are none. */
+            /** @description The units for which part of the file would be ignored. Missing if there are none. */
             warnings?: components["schemas"]["ImportWarning"][];
         };
         /** @description The columns of an imported file. */
@@ -14493,9 +14041,14 @@ export interface components {
             reasons: components["schemas"]["Reason"][];
             unit?: components["schemas"]["Address"] | null;
         };
+        /** @enum {string} */
+        ImportStatus: "open" | "taken" | "discarded";
+        /** @enum {string} */
+        ImportTopic: "outdated" | "odd_place" | "one_number" | "number_twice" | "name_comma" | "name_lines" | "name_picture";
         /**
-         * @description A unit for which the file is ignored, because it predates a confirmed claim or a correction. If
-         *     the file is right, reject the claim with `undo`, or correct the unit again.
+         * @description A unit for which part of the file is ignored, because it predates a confirmed claim, a correction
+         *     or a death. If the file is right, reject the claim with `undo`. If there is no claim, send the
+         *     unit in `overwrite` when you take the import.
          */
         ImportWarning: {
             /** @description The claim's reference number. Missing for a correction. */
@@ -14507,6 +14060,7 @@ export interface components {
             code: string;
             /** @description The warning in English. */
             en: string;
+            unit: components["schemas"]["Address"];
             /** @description The warning in Chinese. */
             zh: string;
         };
@@ -14523,16 +14077,20 @@ export interface components {
             /** @description Revokes all earlier passes and cookies for this number, for example after losing a phone. */
             sign_out_others?: boolean | null;
         };
+        /** @enum {string} */
+        InvalidReason: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
+        /** @enum {string} */
+        InvitationState: "open" | "used" | "withdrawn" | "expired";
+        /** @enum {string} */
+        InvitedRole: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "property_company" | "operator";
         /** @description The summary, responsible party and deadline of an issue. All three are published. */
         IssueAssignment: {
-            added_at?: components["schemas"]["IgnoredField"];
             /**
              * Format: date
              * @description The deadline for the answer. Omit it to keep the current deadline, which is initially
              *     calculated from the local rules. That first deadline stays public.
              */
             due?: string | null;
-            first_due?: components["schemas"]["IgnoredField"];
             /**
              * @description The responsible party: `party_branch` (党支部), `residents_committee` (居委会),
              *     `owners_committee` (业委会) or `property_company` (物业). An objection to a list cannot be
@@ -14540,14 +14098,11 @@ export interface components {
              * @example property_company
              */
             party: string;
-            past_first_due?: components["schemas"]["IgnoredField"];
             /**
              * @description A summary without names.
              * @example 8 栋屋顶漏水
              */
             summary: string;
-            summary_replaced?: components["schemas"]["IgnoredField"];
-            withdrawn_at?: components["schemas"]["IgnoredField"];
         };
         /**
          * @description A new issue. The text and the personal details are not published. Without an owner's pass,
@@ -14564,7 +14119,6 @@ export interface components {
             room?: string;
             /** @description Which of `name`, `room` and `contact` the property company may see. By default none. */
             shares?: string[];
-            signed_in?: components["schemas"]["IgnoredField"];
             /**
              * @description A description of the problem. The property company can read it if the issue is assigned to
              *     the company.
@@ -14582,12 +14136,14 @@ export interface components {
              *     disclosed. Missing unless local law sets such a deadline.
              */
             disclosure_due?: components["schemas"]["DueDay"];
+            /** @description The replies that await approval. */
+            held_replies: components["schemas"]["HeldReply"][];
             name: string;
             /** @description The ids of the photos. */
             photos: string[];
             room: string;
             /** @description The details that the reporter agreed to share with the property company. */
-            shares: ("name" | "room" | "contact")[];
+            shares: components["schemas"]["ReporterDetail"][];
             /**
              * @description Whether the reporter was signed in as an owner. If not, `name`, `room` and `contact` are
              *     unverified.
@@ -14624,37 +14180,32 @@ export interface components {
              */
             entry?: string;
             id: string;
-            /** @enum {string} */
-            kind: "meeting" | "list" | "poll";
-            /**
-             * @description The stage of the linked item. In the stage `preparing`, only staff can see the item.
-             * @enum {string}
-             */
-            stage: "preparing" | "running" | "ended" | "cancelled";
+            kind: components["schemas"]["LinkKind"];
+            /** @description The stage of the linked item. In the stage `preparing`, only staff can see the item. */
+            stage: components["schemas"]["LinkStage"];
         };
+        /** @enum {string} */
+        IssueParty: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
         /** @description A public progress report or the final answer. */
         IssueReply: {
-            /**
-             * Format: date-time
-             * @description When the reply was recorded.
-             */
-            at: string;
+            /** @description When the reply was recorded. */
+            at: components["schemas"]["DateTime"];
+            /** @description Present and true until staff approve this reply from the property company, or take it down. */
+            awaits_approval?: boolean;
             /** @description Whether this reply closed the issue. */
             closes: boolean;
-            /** @enum {string} */
-            party: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
+            party: components["schemas"]["IssueParty"];
             /** @description Whether staff entered the reply on behalf of another party (代录). */
             relayed: boolean;
-            /**
-             * @description The role that entered a relayed reply.
-             * @enum {string}
-             */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+            /** @description The role that entered a relayed reply. */
+            relayed_by?: components["schemas"]["Enterer"];
             /** @description Says who took the text down, and when. */
             taken_down?: components["schemas"]["TakeDownMark"];
-            /** @description Missing if staff took the text down. */
+            /** @description Missing if staff took the text down, or have not approved it. */
             text?: string;
         };
+        /** @enum {string} */
+        IssueState: "new" | "open" | "closed";
         /** @description The result of one question on the ballot. */
         ItemDecided: components["schemas"]["TaggedCommitteeDecided"] | components["schemas"]["TaggedMatterDecided"] | components["schemas"]["TaggedChoiceDecided"];
         /**
@@ -14665,18 +14216,18 @@ export interface components {
             /**
              * @description For `property_company`: what is decided if the item passes, which determines the committee's
              *     duties. `plan` settles only how a company will be chosen. The default is `hire` for a
-             *     choice, and is guessed from the title for a matter.
-             * @enum {string}
+             *     choice. For a matter it is `other`, which leaves the follow-up to the committee.
              */
-            company_decision?: "plan" | "dismissal" | "renewal" | "hire" | "other";
+            company_decision?: components["schemas"]["CompanyDecision"];
             /**
              * @description For `use_of_fund`, `raising_of_fund` and `rebuilding`: how the cost is divided. `agreement`
-             *     requires an attachment, and no shares are calculated. The default is `area`, unless the
-             *     title of one of the item's attachments contains 约定分摊.
-             * @enum {string}
+             *     requires an attachment, and no shares are calculated. This field is required if the item has
+             *     attachments, and is `area` by default otherwise.
              */
-            share_basis?: "area" | "agreement";
+            share_basis?: components["schemas"]["ShareBasis"];
         };
+        /** @enum {string} */
+        ItemSubject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
         /** @description The ballot counts for a question: electronic, paper, and both together. */
         ItemTurnout: {
             both: components["schemas"]["BallotsIn"];
@@ -14710,17 +14261,15 @@ export interface components {
              * @description Size in bytes.
              */
             bytes: number;
-            /** Format: date-time */
-            created_at: string;
+            created_at: components["schemas"]["DateTime"];
             /** @description SHA-256 of the stored file. */
             digest: string;
             id: string;
-            /**
-             * @description `image/jpeg` or `application/pdf`.
-             * @enum {string}
-             */
-            media: "image/jpeg" | "application/pdf";
+            /** @description `image/jpeg` or `application/pdf`. */
+            media: components["schemas"]["StoredMediaType"];
         };
+        /** @enum {string} */
+        KeyHolders: "team" | "chair" | "others";
         /** @description A set of public keys (RFC 7517). */
         Keys: {
             keys: components["schemas"]["Jwk"][];
@@ -14732,15 +14281,17 @@ export interface components {
             changed: boolean;
             /** @description The id of the board entry that published these accounts. */
             entry: string;
+            /**
+             * @description The id of the earliest entry whose opening balance differs from the previous period's
+             *     closing balance. Until it is corrected, the balances in `accounts` may be wrong.
+             */
+            mismatched_entry?: string;
             period: components["schemas"]["BoardPeriod"];
         };
         /** @description A flat whose owners were identified or changed after the announcement. */
         LateOwner: {
-            /**
-             * Format: date-time
-             * @description When the second staff member gave their approval.
-             */
-            approved_at: string;
+            /** @description When the second staff member gave their approval. */
+            approved_at: components["schemas"]["DateTime"];
             /** @description The two staff members who checked the title document. */
             checked_by: string[];
             /**
@@ -14751,23 +14302,23 @@ export interface components {
             /** @description The flat. */
             unit: components["schemas"]["Address"];
         };
+        /** @enum {string} */
+        LateOwnerState: "waiting" | "approved" | "declined";
         /** @description A missed deadline. */
         LateShown: {
-            /** Format: date-time */
-            at: string;
-            /** Format: date-time */
-            due: string;
-            /** @enum {string} */
-            period: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
+            at: components["schemas"]["DateTime"];
+            due: components["schemas"]["DateTime"];
+            period: components["schemas"]["LegalPeriod"];
         };
         /** @description The latest reply to an issue. */
         LatestIssueReply: {
-            /** @enum {string} */
-            party: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
+            party: components["schemas"]["IssueParty"];
             /** @description Whether staff entered it on the party's behalf (代录). */
             relayed: boolean;
             text: string;
         };
+        /** @enum {string} */
+        LegalPeriod: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
         /**
          * @description A second factor that the voter types.
          * @enum {string}
@@ -14783,27 +14334,28 @@ export interface components {
             amount?: number | null;
             /** @description The community's id, if the limit applies to only one community. */
             community?: string | null;
-            /**
-             * @description The limit to set. `sms_per_estate` and `estate_mib` can be set for an individual community.
-             * @enum {string}
-             */
-            limit: "sms_per_day" | "sms_per_estate" | "estate_mib" | "database_mib";
+            /** @description The limit to set. `sms_per_estate` and `estate_mib` can be set for an individual community. */
+            limit: components["schemas"]["LimitName"];
         };
+        /** @enum {string} */
+        LimitName: "sms_per_day" | "sms_per_estate" | "estate_mib" | "database_mib";
+        /** @enum {string} */
+        LineMark: "changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered";
         /** @description A one-time link. It cannot be shown again. */
         Link: {
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /** @description The invitation's id. */
             id: string;
             /** @description The link. Send it to the person privately, so that nobody else can read it. */
             link: string;
         };
+        /** @enum {string} */
+        LinkKind: "meeting" | "list" | "poll";
         /** @description The details of a one-time link. */
         LinkLookedAt: {
             /** @description The community in which the link grants the role. */
             community_name?: string;
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /**
              * @description Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee.
              *     Missing if false.
@@ -14828,17 +14380,15 @@ export interface components {
             needs_code: boolean;
             /** @description The subdistrict office or district whose staff the link's holder joins. */
             office_name?: string;
-            /**
-             * @description The role that the link grants. Missing if the link resets a password.
-             * @enum {string}
-             */
-            role?: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "property_company" | "operator";
-            /**
-             * @description The state of the link. The link can be used only if this is `good`.
-             * @enum {string}
-             */
-            state: "good" | "used" | "withdrawn" | "expired";
+            /** @description The role that the link grants. Missing if the link resets a password. */
+            role?: components["schemas"]["InvitedRole"];
+            /** @description The state of the link. The link can be used only if this is `good`. */
+            state: components["schemas"]["LinkState"];
         };
+        /** @enum {string} */
+        LinkStage: "preparing" | "running" | "ended" | "cancelled";
+        /** @enum {string} */
+        LinkState: "good" | "used" | "withdrawn" | "expired";
         /** @description A request to cancel a list. */
         ListCancellation: {
             /** @description The reason for the cancellation. It is published. */
@@ -14847,11 +14397,8 @@ export interface components {
         /** @description A comment on a draft, without the owner's name. */
         ListComment: {
             answer?: components["schemas"]["ListCommentAnswer"];
-            /**
-             * Format: date-time
-             * @description When the comment was made.
-             */
-            at: string;
+            /** @description When the comment was made. */
+            at: components["schemas"]["DateTime"];
             /**
              * Format: int64
              * @description The comment's number, from 1, in order of arrival.
@@ -14871,11 +14418,8 @@ export interface components {
         ListCommentAnswer: {
             /** @description Whether the comment was adopted (采纳). */
             adopted: boolean;
-            /**
-             * Format: date-time
-             * @description When the comment was answered.
-             */
-            at: string;
+            /** @description When the comment was answered. */
+            at: components["schemas"]["DateTime"];
             reason?: string;
             /** @description The published text of the comment. */
             text: string;
@@ -14886,6 +14430,8 @@ export interface components {
             /** @description The number of comments received, including unanswered ones. */
             received: number;
         };
+        /** @enum {string} */
+        ListCountStatus: "counts" | "replaced" | "withdrawal" | "lapsed";
         /**
          * @description Background information published with a result: how the electorate changed after publication,
          *     and how the responses were submitted.
@@ -14949,15 +14495,13 @@ export interface components {
             /**
              * @description The verdict based on the roll at the time of publication. Present only if it differs from
              *     the actual verdict.
-             * @enum {string}
              */
-            verdict_as_published?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
+            verdict_as_published?: components["schemas"]["MatterVerdict"];
             /**
              * @description The verdict if responses from changed phone numbers are ignored, and owners' own responses
              *     override those entered by staff. Present only if it differs from the actual verdict.
-             * @enum {string}
              */
-            verdict_by_own_lines?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
+            verdict_by_own_lines?: components["schemas"]["MatterVerdict"];
         };
         /** @description A sentence about the circumstances of a result. */
         ListDisclosureRemark: {
@@ -15017,11 +14561,8 @@ export interface components {
              * @description The area in 0.01 m².
              */
             area: number;
-            /**
-             * Format: date-time
-             * @description When the voter's valid response was signed.
-             */
-            at?: string;
+            /** @description When the voter's valid response was signed. */
+            at?: components["schemas"]["DateTime"];
             /** @description The building of the first flat in `units`. */
             building: string;
             /** @description Whether the roll has a mobile number of the voter. */
@@ -15037,25 +14578,16 @@ export interface components {
             units: components["schemas"]["Address"][];
             /** @description The voter's key. It stays the same when other flats of the roll change. */
             voter: string;
-            /**
-             * @description How the voter's valid response was collected.
-             * @enum {string}
-             */
-            way?: "phone" | "door" | "paper" | "mandate";
-            /**
-             * @description How the withdrawal was collected, if the voter's latest response is a withdrawal.
-             * @enum {string}
-             */
-            withdrawn?: "phone" | "door" | "paper" | "mandate";
+            /** @description How the voter's valid response was collected. */
+            way?: components["schemas"]["ResponseMethod"];
+            /** @description How the withdrawal was collected, if the voter's latest response is a withdrawal. */
+            withdrawn?: components["schemas"]["ResponseMethod"];
         };
         /** @description The voters of a list, in the order of the roll. */
         ListHouseholds: {
             items: components["schemas"]["ListHousehold"][];
-            /**
-             * Format: date-time
-             * @description The server's current time, so that a phone can correct for a wrong clock.
-             */
-            now: string;
+            /** @description The server's current time, so that a phone can correct for a wrong clock. */
+            now: components["schemas"]["DateTime"];
         };
         /** @description One response (line) of a voter, with the owner's name. */
         ListLine: {
@@ -15070,11 +14602,8 @@ export interface components {
              * @description The area in 0.01 m².
              */
             area: number;
-            /**
-             * Format: date-time
-             * @description When the owner signed.
-             */
-            at: string;
+            /** @description When the owner signed. */
+            at: components["schemas"]["DateTime"];
             /**
              * @description The indexes of all chosen options for each question. `answers` contains only the first
              *     option.
@@ -15084,30 +14613,25 @@ export interface components {
             /** @description The name of the staff member who entered the response. */
             entered_by?: string;
             id: string;
-            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
+            marks: components["schemas"]["LineMark"][];
             /** @description Whether staff have corrected this response because of a data entry error. */
             mistyped: boolean;
             name: string;
-            /**
-             * Format: date-time
-             * @description When the service received the response.
-             */
-            recorded_at: string;
+            /** @description When the service received the response. */
+            recorded_at: components["schemas"]["DateTime"];
             /** @description The id of the scan. */
             scan?: string;
             signature?: string;
             /**
              * @description Whether the response counts. `replaced` means that another response from the voter counts
              *     instead. `lapsed` means that the signer no longer owns the flat.
-             * @enum {string}
              */
-            status: "counts" | "replaced" | "withdrawal" | "lapsed";
+            status: components["schemas"]["ListCountStatus"];
             /** @description The voter's flats at the time when the response was received. */
             units: components["schemas"]["Address"][];
             /** @description The voter's key. */
             voter: string;
-            /** @enum {string} */
-            way: "phone" | "door" | "paper" | "mandate";
+            way: components["schemas"]["ResponseMethod"];
             /** @description Whether this is a withdrawal, even if another response has replaced it. */
             withdraws: boolean;
         };
@@ -15125,6 +14649,8 @@ export interface components {
              */
             weight: number;
         };
+        /** @enum {string} */
+        ListPurpose: "opinion" | "comments" | "petition" | "signed_vote";
         /** @description A question in a consultation. */
         ListQuestion: {
             /** @description Whether an owner may choose several options. Missing if false. */
@@ -15188,11 +14714,9 @@ export interface components {
             line?: string;
             /** @description The hash of leaf 0, in hexadecimal. */
             opening: string;
-            /** @enum {string} */
-            purpose: "opinion" | "comments" | "petition" | "signed_vote";
+            purpose: components["schemas"]["ListPurpose"];
             restores: components["schemas"]["ListRestore"][];
-            /** @enum {string} */
-            state: "draft" | "published" | "open" | "closed" | "cancelled";
+            state: components["schemas"]["ListState"];
             title: string;
         };
         /** @description A free-text comment by an owner. */
@@ -15222,11 +14746,9 @@ export interface components {
         ListScan: {
             /** Format: int64 */
             bytes: number;
-            /** Format: date-time */
-            created_at: string;
+            created_at: components["schemas"]["DateTime"];
             id: string;
-            /** @enum {string} */
-            media: "image/jpeg" | "application/pdf";
+            media: components["schemas"]["StoredMediaType"];
         };
         /** @description The scans of a list, oldest first. */
         ListScans: {
@@ -15252,12 +14774,13 @@ export interface components {
             /** @description SHA-256 of the signed text. */
             digest: string;
             /**
-             * Format: date-time
              * @description The time from which tampering can be detected. This is the publication time, or the time of
              *     the upgrade if it was published by a version before 0.4.0.
              */
-            proved_from: string;
+            proved_from: components["schemas"]["DateTime"];
         };
+        /** @enum {string} */
+        ListState: "draft" | "published" | "open" | "closed" | "cancelled";
         /** @description The voters with a valid response, in the order of the roll. */
         ListTable: {
             /** @description SHA-256 of `table.csv`. */
@@ -15273,21 +14796,17 @@ export interface components {
              * @description The area in 0.01 m².
              */
             area: number;
-            /**
-             * Format: date-time
-             * @description When the owner signed.
-             */
-            at: string;
+            /** @description When the owner signed. */
+            at: components["schemas"]["DateTime"];
             /**
              * @description The indexes of all chosen options for each question. `answers` contains only the first
              *     option.
              */
             choices: number[][];
-            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
+            marks: components["schemas"]["LineMark"][];
             name: string;
             units: components["schemas"]["Address"][];
-            /** @enum {string} */
-            way: "phone" | "door" | "paper" | "mandate";
+            way: components["schemas"]["ResponseMethod"];
         };
         /** @description The totals of a consultation, by number of voters and by area. */
         ListTotals: {
@@ -15298,19 +14817,13 @@ export interface components {
              * @description The number of respondents who are no longer on the roll. Their responses do not count.
              */
             lapsed: number;
-            /**
-             * @description The majority that a recorded vote needs.
-             * @enum {string}
-             */
-            majority?: "ordinary" | "special";
+            /** @description The majority that a recorded vote needs. */
+            majority?: components["schemas"]["Majority"];
             questions: components["schemas"]["ListQuestionTotals"][];
             /** @description The voters who did not respond, or who withdrew their response. */
             silent: components["schemas"]["Counted"];
-            /**
-             * @description The result. Present only for a recorded vote that is closed.
-             * @enum {string}
-             */
-            verdict?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
+            /** @description The result. Present only for a recorded vote that is closed. */
+            verdict?: components["schemas"]["MatterVerdict"];
         };
         /** @description The size and root hash of a log. */
         LogHead: {
@@ -15329,16 +14842,10 @@ export interface components {
              * @description The number of entries in the restored log.
              */
             entries: number;
-            /**
-             * Format: date-time
-             * @description When the log was resumed; missing while it is paused.
-             */
-            resumed_at?: string;
-            /**
-             * Format: date-time
-             * @description The time of the last restored entry. Missing if the restored log was empty.
-             */
-            since?: string;
+            /** @description When the log was resumed; missing while it is paused. */
+            resumed_at?: components["schemas"]["DateTime"];
+            /** @description The time of the last restored entry. Missing if the restored log was empty. */
+            since?: components["schemas"]["DateTime"];
         };
         /** @description The reason for viewing personal data. */
         LookPurpose: {
@@ -15395,23 +14902,18 @@ export interface components {
              * @description The zero-based index of the entry that records the loss.
              */
             index: number;
-            /**
-             * Format: date-time
-             * @description The time of the last entry before the loss. Missing if the whole log was lost.
-             */
-            since?: string;
+            /** @description The time of the last entry before the loss. Missing if the whole log was lost. */
+            since?: components["schemas"]["DateTime"];
         };
         /**
          * @description The period between a backup and its restore. List responses, signatures, withdrawals, issues and
          *     board entries from this period may be lost.
          */
         LostPeriod: {
-            /** Format: date-time */
-            from: string;
+            from: components["schemas"]["DateTime"];
             /** @description Whether it ended within the last 30 days. */
             recent: boolean;
-            /** Format: date-time */
-            until: string;
+            until: components["schemas"]["DateTime"];
         };
         /** @description A receipt that is now recorded in the log. */
         LostReceipt: {
@@ -15432,8 +14934,7 @@ export interface components {
          *     exactly as given here, and sort the hashes in ascending order.
          */
         Lot: {
-            /** Format: date-time */
-            announced_at: string;
+            announced_at: components["schemas"]["DateTime"];
             /** @description The entrants of the draw, as one string per candidate. */
             entrants: string[];
             /**
@@ -15444,13 +14945,9 @@ export interface components {
             /** @description The entrants in the drawn order; missing until the seed is entered. */
             order?: string[];
             seed?: string;
-            /**
-             * Format: date-time
-             * @description The earliest time at which the seed can be known.
-             */
-            seed_from: string;
-            /** Format: date-time */
-            seeded_at?: string;
+            /** @description The earliest time at which the seed can be known. */
+            seed_from: components["schemas"]["DateTime"];
+            seeded_at?: components["schemas"]["DateTime"];
             /** @description The source of the seed. It is announced before anybody can know the seed. */
             source: string;
         };
@@ -15459,6 +14956,10 @@ export interface components {
             /** @description The random draws, oldest first. */
             items: components["schemas"]["Lot"][];
         };
+        /** @enum {string} */
+        Majority: "ordinary" | "special";
+        /** @enum {string} */
+        MandateKind: "proxy" | "guardian" | "help";
         /**
          * @description An authorisation to vote for or assist an owner. Names are masked here, and appear in full in
          *     the scanned documents.
@@ -15475,8 +14976,7 @@ export interface components {
             /** @description The folder that holds the authorisation's scans, at `…/documents/{folder}`. */
             folder: string;
             id: string;
-            /** @enum {string} */
-            kind: "proxy" | "guardian" | "help";
+            kind: components["schemas"]["MandateKind"];
             /** @description The name of the agent, or the names of the witnesses. */
             names: string;
             /**
@@ -15485,19 +14985,16 @@ export interface components {
              */
             number: number;
             owner: string;
-            /** Format: date-time */
-            recorded_at: string;
+            recorded_at: components["schemas"]["DateTime"];
             room: string;
-            /** @enum {string} */
-            state: "scan_missing" | "in_force" | "expired" | "used" | "withdrawn";
+            state: components["schemas"]["MandateState"];
         };
+        /** @enum {string} */
+        MandateState: "scan_missing" | "in_force" | "expired" | "used" | "withdrawn";
         /** @description A staff member who viewed an unusual amount of personal data. */
         ManyLooks: {
-            /**
-             * Format: date-time
-             * @description The start of the 24-hour period that triggered the warning.
-             */
-            began_at: string;
+            /** @description The start of the 24-hour period that triggered the warning. */
+            began_at: components["schemas"]["DateTime"];
             /**
              * Format: int64
              * @description The number of times they viewed personal data in the last seven days.
@@ -15507,21 +15004,15 @@ export interface components {
         };
         /** @description The result of a proposal. */
         MatterDecided: {
-            /**
-             * @description The required majority: `ordinary` (more than half) or `special` (at least three quarters).
-             * @enum {string}
-             */
-            majority: "ordinary" | "special";
+            /** @description The required majority: `ordinary` (more than half) or `special` (at least three quarters). */
+            majority: components["schemas"]["Majority"];
             /** @description Votes in favour (同意), against (反对) and abstaining (弃权). */
             options: components["schemas"]["OptionCounted"][];
             readings: components["schemas"]["MatterReadings"];
             /** @description Sentences that describe the turnout and the outcome. */
             sentences: components["schemas"]["SentenceSaid"][];
-            /**
-             * @description The proposal's legal category, as stated in `package.json`.
-             * @enum {string}
-             */
-            subject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            /** @description The proposal's legal category, as stated in `package.json`. */
+            subject: components["schemas"]["ItemSubject"];
             title: string;
             turnout: components["schemas"]["ItemTurnout"];
         };
@@ -15531,14 +15022,15 @@ export interface components {
             /** @description How the turnout compares with the required two thirds. */
             participation: components["schemas"]["Standings"];
             took_part: components["schemas"]["Votes"];
-            /** @enum {string} */
-            verdict: "too_few_took_part" | "carried" | "rejected" | "no_decision";
+            verdict: components["schemas"]["MatterVerdict"];
         };
         /** @description The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule. */
         MatterReadings: {
             by_rule: components["schemas"]["MatterRead"];
             otherwise: components["schemas"]["MatterRead"];
         };
+        /** @enum {string} */
+        MatterVerdict: "too_few_took_part" | "carried" | "rejected" | "no_decision";
         /** @description The caller's account and roles. */
         Me: {
             /**
@@ -15561,15 +15053,10 @@ export interface components {
         };
         /** @description The announced meeting. */
         MeetingAnnounced: {
-            /** Format: date-time */
-            announced_at: string;
-            /**
-             * Format: date-time
-             * @description The end of the voting period (exclusive).
-             */
-            closes: string;
-            /** Format: date-time */
-            opens: string;
+            announced_at: components["schemas"]["DateTime"];
+            /** @description The end of the voting period (exclusive). */
+            closes: components["schemas"]["DateTime"];
+            opens: components["schemas"]["DateTime"];
             /** @description SHA-256 of `package.json`. */
             package: string;
         };
@@ -15606,8 +15093,7 @@ export interface components {
              * @description The last day of the deadline.
              */
             due: string;
-            /** @enum {string} */
-            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
+            duty: components["schemas"]["Duty"];
             law: components["schemas"]["Citation"];
         };
         MeetingMember: {
@@ -15629,7 +15115,6 @@ export interface components {
             discussion?: string;
             /** @description Other people who attended without a vote (列席). */
             guests?: string;
-            owners_matter_cues?: components["schemas"]["IgnoredField"];
             /** @description The ids of the members who attended in person. */
             present: string[];
             resolutions: components["schemas"]["NewResolution"][];
@@ -15664,8 +15149,6 @@ export interface components {
              *     `demanded_meeting`.
              */
             demanded_on?: string | null;
-            discussion?: components["schemas"]["IgnoredField"];
-            owners_matter_cues?: components["schemas"]["IgnoredField"];
             place: string;
             /**
              * @description The start time, in the community's time zone.
@@ -15690,15 +15173,15 @@ export interface components {
             /**
              * @description The result. `passed_with_seats_empty` means that the resolution has a majority of the
              *     current members, but not of all seats.
-             * @enum {string}
              */
-            verdict: "passed" | "passed_with_seats_empty" | "not_passed" | "too_few_present";
+            verdict: components["schemas"]["ResolutionVerdict"];
         };
         MeetingScan: {
             id: string;
-            /** @enum {string} */
-            media: "image/jpeg" | "application/pdf";
+            media: components["schemas"]["StoredMediaType"];
         };
+        /** @enum {string} */
+        MeetingState: "draft" | "called" | "held" | "posted" | "cancelled";
         /** @description The summary of a meeting of the owners' committee. */
         MeetingSummary: {
             agenda: string[];
@@ -15709,9 +15192,8 @@ export interface components {
             /**
              * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
              *     are posted.
-             * @enum {string}
              */
-            state: "draft" | "called" | "held" | "posted" | "cancelled";
+            state: components["schemas"]["MeetingState"];
             /**
              * @description The start time, in the community's time zone.
              * @example 19:00
@@ -15728,21 +15210,20 @@ export interface components {
             /** @description Whether the member has missed so many meetings that the law allows a recall. */
             reaches_limit: boolean;
         };
+        /** @enum {string} */
+        MemberStanding: "sitting" | "alternate" | "left";
+        /** @enum {string} */
+        MemberState: "invited" | "joined" | "left";
         /** @description An SMS message and its delivery state. */
         Message: {
             /**
-             * Format: date-time
              * @description When the message reached this state. If the state is `waiting`, this is the earliest time of
              *     the next attempt.
              */
-            at: string;
-            /**
-             * @description Why sending failed.
-             * @enum {string}
-             */
-            because?: "refused" | "undeliverable" | "attempts" | "expired";
-            /** Format: date-time */
-            created_at: string;
+            at: components["schemas"]["DateTime"];
+            /** @description Why sending failed. */
+            because?: components["schemas"]["MessageFailure"];
+            created_at: components["schemas"]["DateTime"];
             /**
              * Format: int64
              * @description The number of failed attempts so far. It is meaningful only while the message is waiting or
@@ -15755,15 +15236,17 @@ export interface components {
             /**
              * @description The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
              *     the carrier, `delivered` to the phone, or `failed`.
-             * @enum {string}
              */
-            state: "waiting" | "sending" | "accepted" | "delivered" | "failed";
-            /**
-             * @description The message's template, which shows what the message is about.
-             * @enum {string}
-             */
-            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered" | "issue_answered" | "request_answered" | "phone_changed";
+            state: components["schemas"]["MessageStatus"];
+            /** @description The message's template, which shows what the message is about. */
+            template: components["schemas"]["MessageTopic"];
         };
+        /** @enum {string} */
+        MessageFailure: "refused" | "undeliverable" | "attempts" | "expired";
+        /** @enum {string} */
+        MessageStatus: "waiting" | "sending" | "accepted" | "delivered" | "failed";
+        /** @enum {string} */
+        MessageTopic: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered" | "issue_answered" | "request_answered" | "phone_changed";
         /** @description The parts of the minutes that the service cannot fill in itself. */
         Minutes: {
             /** @description The people who attended besides the owners. This text can be empty. */
@@ -15793,18 +15276,11 @@ export interface components {
         NamedList: {
             annexes: components["schemas"]["Annex"][];
             cancel_reason?: string;
-            /**
-             * Format: date-time
-             * @description The deadline for responses (exclusive). For a draft, this assumes that it is published now.
-             */
-            closes_at: string;
-            /**
-             * @description What is decided about the property company if the proposal passes, if that was stated.
-             * @enum {string}
-             */
-            company_decision?: "plan" | "dismissal" | "renewal" | "hire" | "other";
-            /** @enum {string} */
-            convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            /** @description The deadline for responses (exclusive). For a draft, this assumes that it is published now. */
+            closes_at: components["schemas"]["DateTime"];
+            /** @description What is decided about the property company if the proposal passes, if that was stated. */
+            company_decision?: components["schemas"]["CompanyDecision"];
+            convener: components["schemas"]["Convener"];
             /**
              * Format: int32
              * @description The number of full days during which owners can respond.
@@ -15817,29 +15293,22 @@ export interface components {
              *     before 0.4.0.
              */
             disclosure?: components["schemas"]["ListDisclosure"];
-            /**
-             * Format: date-time
-             * @description When the consultation was closed or cancelled.
-             */
-            ended_at?: string;
+            /** @description When the consultation was closed or cancelled. */
+            ended_at?: components["schemas"]["DateTime"];
             /** @description The eligible voters at the time of publication. Updated when the consultation is closed. */
             entitled?: components["schemas"]["Counted"];
             /**
-             * Format: date-time
              * @description The deadline for staff to enter responses that were signed in time. The consultation then
              *     closes automatically. Missing for a draft.
              */
-            entry_ends_at?: string;
+            entry_ends_at?: components["schemas"]["DateTime"];
             /** @description The buildings and stairwells whose owners are asked. Empty for the whole community. */
             extent: components["schemas"]["ExtentPart"][];
             /** @description Present if a recorded vote was cancelled after owners had voted. */
             head_count?: components["schemas"]["ListHeadCount"];
             id: string;
-            /**
-             * Format: date-time
-             * @description When the consultation opens. For a draft, this assumes that it is published now.
-             */
-            opens_at: string;
+            /** @description When the consultation opens. For a draft, this assumes that it is published now. */
+            opens_at: components["schemas"]["DateTime"];
             /**
              * @description The paragraphs of the text, if the consultation collects comments on a draft. Comments refer
              *     to them by number, from 1. Empty for other consultations.
@@ -15852,16 +15321,11 @@ export interface components {
              *     it counted phone responses although local law prescribes the official platform.
              */
             place_warning?: components["schemas"]["Words"];
-            /** Format: date-time */
-            published_at?: string;
-            /** @enum {string} */
-            purpose: "opinion" | "comments" | "petition" | "signed_vote";
+            published_at?: components["schemas"]["DateTime"];
+            purpose: components["schemas"]["ListPurpose"];
             questions: components["schemas"]["ListQuestion"][];
-            /**
-             * @description The role that published the consultation in the name of another body (代录).
-             * @enum {string}
-             */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+            /** @description The role that published the consultation in the name of another body (代录). */
+            relayed_by?: components["schemas"]["Enterer"];
             /**
              * @description The signed tally. Present once the consultation has ended, unless it ended under a version
              *     before 0.4.0. If present, `evidence.zip` is available.
@@ -15870,14 +15334,10 @@ export interface components {
             /**
              * @description A consultation stays `open` after `closes_at`, until staff close it or `entry_ends_at` is
              *     reached.
-             * @enum {string}
              */
-            state: "draft" | "published" | "open" | "closed" | "cancelled";
-            /**
-             * @description The legal category of a recorded vote's proposal.
-             * @enum {string}
-             */
-            subject?: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            state: components["schemas"]["ListState"];
+            /** @description The legal category of a recorded vote's proposal. */
+            subject?: components["schemas"]["ItemSubject"];
             /** @description Present if the text or the attachments were taken down. */
             taken_down?: components["schemas"]["TakeDownMark"];
             /** @description Whether an owner can answer now. */
@@ -15994,7 +15454,10 @@ export interface components {
              */
             decision: string;
             disputed?: components["schemas"]["Disputed"] | null;
-            /** @description Whether the paper ballots were miscounted. If so, the result waits for a ruling. */
+            /**
+             * @description Whether the paper ballots were miscounted. If so, the result waits for a ruling. To uphold
+             *     an objection to a paper count, you must send this, `voters` or a `disputed` of zero.
+             */
             miscount?: boolean | null;
             /**
              * @description A summary of the objection, without names.
@@ -16003,7 +15466,7 @@ export interface components {
             summary: string;
             /**
              * @description The numbers of the voters whose votes are in doubt. If they could change the outcome, the
-             *     result waits for a ruling.
+             *     result waits for a ruling. For an objection to a ballot, the default is that flat's voters.
              */
             voters?: number[] | null;
         };
@@ -16042,8 +15505,7 @@ export interface components {
              */
             corrects?: string | null;
             final_sum?: components["schemas"]["NewFinalSum"] | null;
-            /** @enum {string} */
-            kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
+            kind: components["schemas"]["BoardEntryKind"];
             period?: components["schemas"]["BoardPeriod"] | null;
             /**
              * @description The cancellations and delays that the entry announces. Posting it completes the
@@ -16051,7 +15513,7 @@ export interface components {
              *     quotes in 《》, if it also contains 取消 (cancelled) or 推迟 (delayed).
              */
             poll_news?: components["schemas"]["NewPollNews"][] | null;
-            signer?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
+            signer?: components["schemas"]["Convener"] | null;
             /**
              * @description The text, with one paragraph per line. The service adds greeting, signature and date. May be
              *     empty if the entry has `annexes`, `accounts` or `final_sum`.
@@ -16165,13 +15627,11 @@ export interface components {
         };
         /** @description A contact with the filing office, to be recorded. */
         NewDealing: {
-            after_filing?: components["schemas"]["IgnoredField"];
             /**
              * Format: date-time
              * @description The day on which the contact with the office took place. Send any timestamp on that day.
              */
             at: string;
-            before_count?: components["schemas"]["IgnoredField"];
             /**
              * @description What happened: `asked` (the office wants another document, which is added to the checklist),
              *     `handed_in`, `returned` (the office sent the filing back for correction), `accepted` or
@@ -16180,7 +15640,6 @@ export interface components {
              */
             event: string;
             office: string;
-            outdated?: components["schemas"]["IgnoredField"];
             /**
              * @description The name of the requested document (up to 60 characters) for `asked`, or the reason for
              *     `returned` and `refused`. For other events, this is an optional receipt number.
@@ -16234,17 +15693,6 @@ export interface components {
         NewEnd: {
             /** Format: date-time */
             until: string;
-        };
-        /** @description One envelope, as written on the offline paper form. */
-        NewEnvelopeEntry: {
-            envelope: components["schemas"]["EnvelopeSeen"];
-            /**
-             * Format: date-time
-             * @description When the envelope arrived.
-             */
-            received_at: string;
-            /** @example K7P4-92XD */
-            serial: string;
         };
         /** @description The reason for putting erasure on hold. */
         NewErasureHold: {
@@ -16308,15 +15756,14 @@ export interface components {
              */
             again?: boolean;
             /**
-             * @description The names of ballot boxes, each of at most 64 characters. They imply `boxes`, are added to
-             *     any earlier names and are printed on the labels. The count cannot begin until two people
-             *     have confirmed each box and all of its envelopes are scanned.
+             * @description Ballot boxes besides those in the poll's `contact`, each named in at most 64 characters. They
+             *     are added to any earlier ones and printed on the ballots. The count cannot begin until two
+             *     people have confirmed each box and all of its envelopes are scanned.
              */
             box_names?: string[];
             /**
-             * @description Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
-             *     If so, and paper ballots are still outstanding when voting ends, the count waits for the
-             *     box opening to be recorded.
+             * @deprecated
+             * @description Has no effect. The count always waits for the boxes.
              */
             boxes?: boolean;
             /**
@@ -16343,7 +15790,7 @@ export interface components {
              */
             kind: string;
         };
-        /** @description A progress report or the final answer. It is published immediately. */
+        /** @description A progress report or the final answer. */
         NewIssueReply: {
             /** @description Whether this reply closes the issue. For an objection to a list, closed means answered. */
             closes?: boolean;
@@ -16353,8 +15800,6 @@ export interface components {
              *     marked as relayed (代录).
              */
             party?: string | null;
-            relayed_by?: components["schemas"]["IgnoredField"];
-            taken_down?: components["schemas"]["IgnoredField"];
             text: string;
         };
         /** @description A question. */
@@ -16384,17 +15829,16 @@ export interface components {
              */
             amount?: number | null;
             annexes?: components["schemas"]["Annex"][];
-            effective_meaning?: components["schemas"]["IgnoredField"];
             /**
              * @description If omitted, the current value is kept as long as the item's title and attachments are
              *     unchanged.
              */
             meaning?: components["schemas"]["ItemMeaning"];
             /**
-             * @description The legal category under article 278 of the Civil Code (民法典), which determines the required majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
-             * @example property_company
+             * @description The legal category under article 278 of the Civil Code (民法典), which determines the
+             *     required majority.
              */
-            subject: string;
+            subject: components["schemas"]["ItemSubject"];
             /** @description The full text of the question. It can be empty. */
             text?: string;
             /** @description The question as printed on the ballot. */
@@ -16405,7 +15849,6 @@ export interface components {
             annexes?: components["schemas"]["Annex"][];
             /** @description The headings under which the options are compared, such as price, services and term. */
             columns?: string[];
-            effective_meaning?: components["schemas"]["IgnoredField"];
             /**
              * @description If omitted, the current value is kept as long as the item's title and attachments are
              *     unchanged.
@@ -16417,10 +15860,10 @@ export interface components {
              */
             offers: components["schemas"]["NewOffer"][];
             /**
-             * @description The legal category under article 278 of the Civil Code (民法典), which determines the required majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
-             * @example property_company
+             * @description The legal category under article 278 of the Civil Code (民法典), which determines the
+             *     required majority.
              */
-            subject: string;
+            subject: components["schemas"]["ItemSubject"];
             /** @description The full text of the question. It can be empty. */
             text?: string;
             /** @description The question as printed on the ballot. */
@@ -16448,7 +15891,8 @@ export interface components {
             answers?: (number | null)[];
             /**
              * Format: date-time
-             * @description When the owner signed. A voter's most recently signed response is the one that counts. If
+             * @description When the owner signed. A voter's most recently signed response is the one that counts, so
+             *     this is required for `paper` and `mandate`: send the end of the day written on the form. If
              *     omitted or in the future, the current time is used.
              */
             at?: string | null;
@@ -16466,8 +15910,6 @@ export interface components {
             corrects?: boolean;
             /** @description A random id that the client generates. */
             id: string;
-            marks?: components["schemas"]["IgnoredField"];
-            mistyped?: components["schemas"]["IgnoredField"];
             /** @description Required for `paper` and `mandate`: the id of the scan. */
             scan?: string | null;
             /**
@@ -16478,14 +15920,10 @@ export interface components {
             signature?: string | null;
             /** @description The voter's key, from the list of households. */
             voter: string;
-            /**
-             * @description How the response was collected. `phone` is not allowed here.
-             * @enum {string}
-             */
-            way: "phone" | "door" | "paper" | "mandate";
+            /** @description How the response was collected. `phone` is not allowed here. */
+            way: components["schemas"]["ResponseMethod"];
             /** @description Set to true if the owner withdraws their earlier response. */
             withdraw?: boolean;
-            withdraws?: components["schemas"]["IgnoredField"];
         };
         /** @description A total cost, and the flats that share it. */
         NewListShares: {
@@ -16563,35 +16001,23 @@ export interface components {
         /** @description The content of a new or changed consultation. */
         NewNamedList: {
             annexes?: components["schemas"]["Annex"][];
-            company_decision?: ("plan" | "dismissal" | "renewal" | "hire" | "other") | null;
-            convener?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
+            company_decision?: components["schemas"]["CompanyDecision"] | null;
+            convener?: components["schemas"]["Convener"] | null;
             /**
              * Format: int32
              * @description The number of full days during which owners can respond. The default is 7.
              */
             days?: number | null;
-            disclosure?: components["schemas"]["IgnoredField"];
-            entry_ends_at?: components["schemas"]["IgnoredField"];
             /** @description The buildings and stairwells whose owners are asked. Empty for the whole community. */
             extent?: components["schemas"]["ExtentPart"][];
-            head_count?: components["schemas"]["IgnoredField"];
-            phone_note?: components["schemas"]["IgnoredField"];
-            place_warning?: components["schemas"]["IgnoredField"];
-            /**
-             * @description The kind of list. `petition` is not allowed, because only owners can open one.
-             * @enum {string}
-             */
-            purpose: "opinion" | "comments" | "petition" | "signed_vote";
+            /** @description The kind of list. `petition` is not allowed, because only owners can open one. */
+            purpose: components["schemas"]["ListPurpose"];
             /**
              * @description The questions of an opinion survey. A recorded vote automatically gets one question, with
              *     the options 同意 (for), 反对 (against) and 弃权 (abstain).
              */
             questions?: components["schemas"]["ListQuestion"][];
-            relayed_by?: components["schemas"]["IgnoredField"];
-            signed_end?: components["schemas"]["IgnoredField"];
-            subject?: ("rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major") | null;
-            taken_down?: components["schemas"]["IgnoredField"];
-            takes_phone?: components["schemas"]["IgnoredField"];
+            subject?: components["schemas"]["ItemSubject"] | null;
             /**
              * @description The draft to comment on, or the proposal of a recorded vote. May be empty only for an
              *     opinion survey.
@@ -16617,11 +16043,8 @@ export interface components {
         };
         /** @description A request to remove a nominee. */
         NewNomineeRemoval: {
-            /**
-             * @description Either `died`, or the nomination's current `doubt`.
-             * @enum {string}
-             */
-            cause: "died" | "not_on_roll" | "duplicate";
+            /** @description Either `died`, or the nomination's current `doubt`. */
+            cause: components["schemas"]["RemovalCause"];
         };
         /** @description A notice to be drafted. */
         NewNotice: {
@@ -16631,21 +16054,14 @@ export interface components {
              *     Otherwise, leave it out to announce the password resets that no colleague has confirmed.
              */
             corrects?: string | null;
-            /**
-             * @description Whether posting the notice counts as delivering ballots to the flats that it lists. The
-             *     default is true if its title contains 送达公告.
-             */
-            delivery?: boolean | null;
-            dropped_places?: components["schemas"]["IgnoredField"];
+            /** @description Whether posting the notice counts as delivering ballots to the flats that it lists. */
+            delivery?: boolean;
             /**
              * @description `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`,
              *     `candidates`, `meeting`, `voting_opens`, `reminder`, `extension`, `counting`, `result`,
              *     `first_committee_meeting`, `filing` or `correction`.
-             * @example meeting
              */
-            kind: string;
-            main_place?: components["schemas"]["IgnoredField"];
-            relayed_by?: components["schemas"]["IgnoredField"];
+            kind: components["schemas"]["NoticeKind"];
         };
         /**
          * @description An objection to be submitted. Without an owner token, `name`, `room` and `contact` are required,
@@ -16749,14 +16165,16 @@ export interface components {
             cosigners?: components["schemas"]["NewCosigner"][];
             /**
              * Format: date-time
-             * @description The latest time to which the voting may be extended. If omitted, it cannot be extended.
+             * @description The latest time to which the voting may be extended. The default is the latest that the
+             *     rules allow. Send `null` to rule out an extension.
              */
             extend_until?: string | null;
             /**
              * @description Makes the service the only trustee, so that nobody needs a key file. This is allowed only in
              *     a paper-only poll. It replaces any appointed trustees, unless they have begun their keys.
+             *     The default is true for a paper-only poll that has no trustees.
              */
-            service_key?: boolean;
+            service_key?: boolean | null;
         };
         /** @description An owner's response to a list. */
         NewOwnLine: {
@@ -16784,8 +16202,7 @@ export interface components {
             /** @description The voting session, if the requester has the slip. */
             session?: string | null;
             unit?: components["schemas"]["Unit"] | null;
-            /** @enum {string} */
-            way: "slip" | "paper" | "sms" | "post" | "proxy";
+            way: components["schemas"]["RequestedMethod"];
         };
         /** @description The reason for restarting a count. */
         NewPaperRestart: {
@@ -16830,11 +16247,8 @@ export interface components {
         };
         /** @description A change to a poll that a board entry announces. */
         NewPollNews: {
-            /**
-             * @description What has happened to the poll.
-             * @enum {string}
-             */
-            change: "cancelled" | "delayed";
+            /** @description What has happened to the poll. */
+            change: components["schemas"]["PollChange"];
             /** @description The poll's id. */
             poll: string;
         };
@@ -16866,7 +16280,7 @@ export interface components {
              * @description Limits the token to syncing the `roll`, to following `events`, or to both. It cannot be
              *     combined with `read_only`.
              */
-            scopes?: ("roll" | "events")[] | null;
+            scopes?: components["schemas"]["TokenScope"][] | null;
         };
         NewRecall: {
             /** @description The member's defence, and other documents. */
@@ -16929,7 +16343,6 @@ export interface components {
         };
         /** @description A proposed ruling. All its fields are published once it is confirmed. */
         NewRuling: {
-            advice?: components["schemas"]["IgnoredField"];
             /** @description For `annul` and `order`: the items' positions on the agenda, starting at 0. */
             items?: number[];
             /**
@@ -16937,9 +16350,8 @@ export interface components {
              *     annuls items that the disputed ballots could change. `publish` and `finalize` take a step
              *     that the chair has not taken. `cancel` cancels a poll whose totals can be known. `order`
              *     records that a court or authority annulled items. `revoke` undoes an earlier ruling.
-             * @enum {string}
              */
-            kind: "stands" | "recount" | "annul" | "publish" | "finalize" | "cancel" | "order" | "revoke";
+            kind: components["schemas"]["RulingKind"];
             order?: components["schemas"]["AnnulmentOrder"] | null;
             /** @example 两位候选人的票数抄反了 */
             reason: string;
@@ -16983,11 +16395,6 @@ export interface components {
              */
             serial: string;
         };
-        /** @description A request for a paper ballot or a new slip, made by a voter who has the slip. */
-        NewSessionRequest: {
-            session: string;
-            wants: components["schemas"]["VoterWants"];
-        };
         /** @description The reason for replacing or voiding a slip. */
         NewSlip: {
             because: components["schemas"]["WhyReplaced"];
@@ -17002,7 +16409,7 @@ export interface components {
         };
         /** @description A request to take a public text down. */
         NewTakeDown: {
-            ground?: ("personal_data" | "abuse" | "other") | null;
+            ground?: components["schemas"]["TakeDownGround"] | null;
             /**
              * @description The id of the entry, list or petition. For a comment, the id of its list. For a reply, the
              *     number of its issue.
@@ -17015,23 +16422,20 @@ export interface components {
             number?: number | null;
             /** @description A free-text explanation. Only supervisors can read it. */
             reason?: string;
-            scope?: ("files" | "text" | "everything" | "replaced") | null;
+            scope?: components["schemas"]["TakeDownScope"] | null;
             /**
              * @description `entry` is an entry of the board, `comment` a published comment on a draft, and `issue` a
              *     reply to an issue.
-             * @enum {string}
              */
-            subject: "entry" | "list" | "comment" | "petition" | "issue";
+            subject: components["schemas"]["TakeDownSubject"];
         };
         /** @description The team to appoint. The caller is its first member. */
         NewTeam: {
             /** @description Whether existing trustee keys may be discarded if the trustees change. */
             anew?: boolean;
-            /** @enum {string} */
-            chair_side: "office" | "owners";
+            chair_side: components["schemas"]["TeamSide"];
             colleagues: components["schemas"]["NewTeamMember"][];
-            /** @enum {string} */
-            key_holders: "team" | "chair" | "others";
+            key_holders: components["schemas"]["KeyHolders"];
         };
         /** @description One of the chair's two colleagues. Give either `account` or `name`. */
         NewTeamMember: {
@@ -17039,16 +16443,12 @@ export interface components {
             account?: string | null;
             /** @description The name of somebody to invite. */
             name?: string | null;
-            /** @enum {string} */
-            side: "office" | "owners";
+            side: components["schemas"]["TeamSide"];
         };
         /** @description A committee that was elected outside this service. */
         NewTerm: {
             /** @description The alternate members, in the order in which they fill vacancies. */
             alternates?: components["schemas"]["NewTermMember"][];
-            annulled?: components["schemas"]["IgnoredField"];
-            below_minimum?: components["schemas"]["IgnoredField"];
-            election_warning?: components["schemas"]["IgnoredField"];
             /**
              * Format: date
              * @description The last day of the term.
@@ -17063,7 +16463,6 @@ export interface components {
              * @example 2025-05-31
              */
             starts_on: string;
-            unconfirmed?: components["schemas"]["IgnoredField"];
         };
         NewTermEvent: {
             /**
@@ -17074,9 +16473,8 @@ export interface components {
             /**
              * @description The kind of change. Use `recalled` and `elected` only for decisions that the assembly took
              *     outside this service.
-             * @enum {string}
              */
-            kind: "resigned" | "sold_flat" | "incapacity" | "recalled" | "stepped_in" | "elected";
+            kind: components["schemas"]["TermEventKind"];
             /** @description The id of a member or an alternate. */
             member: string;
         };
@@ -17085,18 +16483,15 @@ export interface components {
             member?: string | null;
         };
         NewTermMember: {
-            in_doubt?: components["schemas"]["IgnoredField"];
             name: string;
-            office?: ("director" | "deputy" | "member") | null;
-            seated_on?: components["schemas"]["IgnoredField"];
+            office?: components["schemas"]["CommitteeOffice"] | null;
             unit?: components["schemas"]["Unit"] | null;
         };
         NewTermPoll: {
-            ballot?: ("secret" | "signed") | null;
-            /** @description Whether owners vote only on paper. You can change this in the draft. */
+            ballot?: components["schemas"]["BallotKind"] | null;
+            /** @description Whether owners vote only on paper. The default is the same as for any new poll. */
             paper_only?: boolean | null;
-            /** @enum {string} */
-            purpose: "recall" | "by_election" | "renewal";
+            purpose: components["schemas"]["PollPurpose"];
             /** @description For a recall: one item for each member to be recalled. */
             recalls?: components["schemas"]["NewRecall"][];
         };
@@ -17138,21 +16533,15 @@ export interface components {
         };
         /** @description A unit to be added to the roll. */
         NewUnit: {
-            /**
-             * @description Where the area comes from: the property `register`, a `survey` or the sales `contract`.
-             * @example register
-             */
-            area_basis: string;
+            /** @description Where the area comes from: the property `register`, a `survey` or the sales `contract`. */
+            area_basis: components["schemas"]["AreaBasis"];
             /**
              * Format: int64
              * @description Area in 0.01 m².
              */
             area_centi_m2: number;
-            /**
-             * @description `residential`, `shop`, `parking` or `storage`.
-             * @example residential
-             */
-            use: string;
+            /** @description `residential`, `shop`, `parking` or `storage`. */
+            use: components["schemas"]["UnitUse"];
         };
         /**
          * @description The result of a review.
@@ -17210,7 +16599,6 @@ export interface components {
          *     owner who does not vote.
          */
         NewVoters: {
-            changed_phones?: components["schemas"]["IgnoredField"];
             /** @enum {string} */
             made_by: "authority";
         } | {
@@ -17219,7 +16607,6 @@ export interface components {
              *     published.
              */
             because: string;
-            changed_phones?: components["schemas"]["IgnoredField"];
             /** @enum {string} */
             made_by: "service";
         };
@@ -17233,27 +16620,21 @@ export interface components {
         };
         /** @description The poll's next step. */
         NextStep: {
-            /** @enum {string} */
-            action: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
+            action: components["schemas"]["StepAction"];
             /** @description Everything that blocks the step. */
             blockers: components["schemas"]["Blocker"][];
+            /** @description The legal limit for the announcement's `closes`, if voting starts at `opens`. */
+            closes?: components["schemas"]["DateTime"];
             /**
-             * Format: date-time
-             * @description The legal limit for the announcement's `closes`, if voting starts at `opens`.
-             */
-            closes?: string;
-            /**
-             * Format: date-time
              * @description The earliest time for the step if all open tasks are done now. Missing if it cannot be
              *     computed.
              */
-            earliest?: string;
+            earliest?: components["schemas"]["DateTime"];
             /**
-             * Format: date-time
              * @description The legal limit for the announcement's `opens`, if the meeting is announced at `earliest`.
              *     It leaves no time to post the notice, so announce the dates in `proposed_voting` instead.
              */
-            opens?: string;
+            opens?: components["schemas"]["DateTime"];
             /** @description Whether the step is possible now. */
             ready: boolean;
             /**
@@ -17264,8 +16645,7 @@ export interface components {
         };
         /** @description A nomination. It has no personal data unless the list is requested with names. */
         Nomination: {
-            /** Format: date-time */
-            created_at: string;
+            created_at: components["schemas"]["DateTime"];
             id: string;
             /**
              * @description The nominee's name. Present only in lists requested with `names=true`, and only until the
@@ -17274,17 +16654,14 @@ export interface components {
             name?: string;
             /** @description The reference number that was given to the nominee. */
             number: string;
-            /** @enum {string} */
-            origin: "self_nominated" | "owners" | "body";
+            origin: components["schemas"]["NominationOrigin"];
             /**
              * @description Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
              *     nominee or recommended them. Present only in the list of nominations, and only until the
              *     data is erased.
-             * @enum {string}
              */
-            own_review?: "not_given" | "given" | "barred";
-            /** @enum {string} */
-            standing: "awaits_consent" | "in_review" | "accepted" | "rejected" | "withdrawn";
+            own_review?: components["schemas"]["OwnReview"];
+            standing: components["schemas"]["NominationStatus"];
             /**
              * Format: int64
              * @description The current version. Put it in quotation marks when you send it in `If-Match`.
@@ -17297,7 +16674,6 @@ export interface components {
          *     plans.
          */
         NominationForm: {
-            address?: components["schemas"]["IgnoredField"];
             birth: components["schemas"]["BirthMonth"];
             /** @description Level of education (文化程度). */
             education?: string | null;
@@ -17316,11 +16692,8 @@ export interface components {
             publishable?: boolean;
             /** @description Résumé (简历). */
             resume?: string;
-            /**
-             * @description `male` or `female`.
-             * @example female
-             */
-            sex: string;
+            /** @description `male` or `female`. */
+            sex: components["schemas"]["Sex"];
             statements?: components["schemas"]["StatementAnswers"];
             /**
              * Format: int32
@@ -17331,16 +16704,10 @@ export interface components {
         };
         /** @description A nomination with its personal data. */
         NominationLookedAt: {
-            /**
-             * @description How this nomination conflicts with the latest roll. Missing if there is no conflict.
-             * @enum {string}
-             */
-            doubt?: "not_on_roll" | "duplicate";
-            /**
-             * @description How an unchecked form compares with the roll. Missing once it is a nomination.
-             * @enum {string}
-             */
-            form_state?: "ready" | "bulk" | "unmatched" | "duplicate" | "dismissed";
+            /** @description How this nomination conflicts with the latest roll. Missing if there is no conflict. */
+            doubt?: components["schemas"]["RollDoubt"];
+            /** @description How an unchecked form compares with the roll. Missing once it is a nomination. */
+            form_state?: components["schemas"]["FormState"];
             /**
              * @description Present and `true` if the same owner has another nomination or unchecked form. One of them
              *     may be forged, so ask the owner which is theirs.
@@ -17359,14 +16726,13 @@ export interface components {
              * @description The roles of staff members with the same name as the nominee. The reviewer should check if
              *     it is the same person.
              */
-            same_name: ("chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor")[];
+            same_name: components["schemas"]["Role"][];
             /**
              * @description The nominee's history on the current committee, if relevant. `sitting` means that they
              *     already hold a seat and cannot stand in this by-election. `recalled` and `sold_flat` give
              *     the reason why they left.
-             * @enum {string}
              */
-            seat?: "sitting" | "recalled" | "sold_flat";
+            seat?: components["schemas"]["SeatRemark"];
         };
         /** @description Number and secret of a new nomination. They cannot be shown again. */
         NominationMade: {
@@ -17384,21 +16750,12 @@ export interface components {
              */
             secret: string;
         };
-        /** @description The origin of a nomination. */
-        NominationOrigin: {
-            /** @enum {string} */
-            type: "self_nominated";
-        } | {
-            /** @enum {string} */
-            type: "owners";
-            /** @description The recommending voters' numbers on the published roll, in ascending order. */
-            voters: number[];
-        } | {
-            /** @description The name of the committee or office. */
-            name: string;
-            /** @enum {string} */
-            type: "body";
-        };
+        /** @enum {string} */
+        NominationOrigin: "self_nominated" | "owners" | "body";
+        /** @enum {string} */
+        NominationRejectionReason: "not_an_owner" | "no_full_capacity" | "serves_property_company" | "owes_property_fee" | "owes_maintenance_fund" | "illegal_building" | "dishonest_or_convicted" | "untrue_statement" | "conflict_of_office" | "objection_upheld" | "local_rule";
+        /** @enum {string} */
+        NominationStatus: "awaits_consent" | "in_review" | "accepted" | "rejected" | "withdrawn";
         /** @description The personal data of a nomination. */
         Nominee: {
             /** @description The reviewer's reason for dismissing the form. Missing unless it was dismissed. */
@@ -17415,19 +16772,15 @@ export interface components {
             is_sent_without_code: boolean;
             phone?: string;
             /**
-             * Format: date-time
              * @description When staff last added or changed the nominee's phone number on the roll. Present only if
              *     that was after the nomination or up to 90 days before it, in which case someone else may
              *     have received the code. A number that the nominee registered has `registration` instead.
              */
-            phone_changed_at?: string;
+            phone_changed_at?: components["schemas"]["DateTime"];
             /** @description Present if the nominee registered as an owner shortly before the nomination. */
             registration?: components["schemas"]["NomineeRegistration"];
-            /**
-             * @description Why the chair removed the nominee. Missing unless they were removed.
-             * @enum {string}
-             */
-            removal?: "died" | "not_on_roll" | "duplicate";
+            /** @description Why the chair removed the nominee. Missing unless they were removed. */
+            removal?: components["schemas"]["RemovalCause"];
             reviews: components["schemas"]["ReviewMade"][];
             /**
              * @description The account that first recorded the nominee's written withdrawal. Two staff members must
@@ -17439,17 +16792,13 @@ export interface components {
         NomineeMatch: {
             /** @description The name as the roll now spells it. */
             name: string;
-            own_review?: components["schemas"]["IgnoredField"];
             /** @description A flat that the nominee owns. */
             unit: components["schemas"]["Unit"];
         };
         /** @description The owner registration that supplied the phone number with which the nominee was verified. */
         NomineeRegistration: {
-            /**
-             * Format: date-time
-             * @description When it was approved, which is at most 90 days before the nomination.
-             */
-            approved_at: string;
+            /** @description When it was approved, which is at most 90 days before the nomination. */
+            approved_at: components["schemas"]["DateTime"];
             /** @description The name of the staff member who approved it. */
             approved_by: string;
         };
@@ -17459,21 +16808,18 @@ export interface components {
             corrected_by: string[];
             /** @description Digest of the notice that this one corrects. */
             corrects?: string;
-            /** Format: date-time */
-            created_at: string;
+            created_at: components["schemas"]["DateTime"];
             /** @description Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达). */
             delivery?: boolean;
             /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
             digest?: string;
             /** @description The places that the chair dropped after the notice was frozen. */
             dropped_places?: components["schemas"]["DroppedPlace"][];
-            /** Format: date-time */
-            frozen_at?: string;
+            frozen_at?: components["schemas"]["DateTime"];
             /** @description Where the notice has been posted so far. Present only for frozen notices. */
             hung?: components["schemas"]["Hung"];
             id: string;
-            /** @enum {string} */
-            kind: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
+            kind: components["schemas"]["NoticeKind"];
             /** @description The place that gets the copy with all attachments. Present only for frozen notices. */
             main_place?: string;
             /** @description What has to be completed before the draft can be frozen. */
@@ -17488,42 +16834,34 @@ export interface components {
             /** @description The places where the notice has to be posted. */
             places: string[];
             poll: string;
-            /**
-             * @description Present if staff entered the notice on behalf of another organisation (代录).
-             * @enum {string}
-             */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+            /** @description Present if staff entered the notice on behalf of another organisation (代录). */
+            relayed_by?: components["schemas"]["Enterer"];
             /** @description Warnings about periods that are too short, in Chinese and English. */
             warnings: string[];
             window?: components["schemas"]["Days"];
         };
         /** @description The editable parts of a draft. */
         NoticeDraft: {
-            delivery?: components["schemas"]["IgnoredField"];
-            dropped_places?: components["schemas"]["IgnoredField"];
-            main_place?: components["schemas"]["IgnoredField"];
             /** @description The texts, in the order in which they are printed. */
             parts: components["schemas"]["Text"][];
             /** @description The places where the notice has to be posted, for example `3栋2单元公告栏`. */
             places: string[];
-            relayed_by?: components["schemas"]["IgnoredField"];
             window?: components["schemas"]["Days"] | null;
         };
+        /** @enum {string} */
+        NoticeKind: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
+        /** @enum {string} */
+        NoticePartName: "title" | "salutation" | "legal_basis" | "matter" | "time_window" | "place_and_way" | "counting_rules" | "effect_of_silence" | "objections" | "annexes" | "signature" | "date";
         /** @description When and how a ballot was cast. The choices on it remain secret. */
         ObjectedBallot: {
             /**
-             * Format: date-time
              * @description When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
              *     recorded its envelope.
              */
-            at: string;
-            /** @enum {string} */
-            channel: "electronic" | "paper" | "assisted";
-            /**
-             * @description How the voter was identified.
-             * @enum {string}
-             */
-            level: "sms" | "witness" | "official" | "digits";
+            at: components["schemas"]["DateTime"];
+            channel: components["schemas"]["Channel"];
+            /** @description How the voter was identified. */
+            level: components["schemas"]["Identification"];
             /** @description Whether the ballot counts. False if it was voided or replaced. */
             stands: boolean;
             /** @description The names of the witnesses. For a paper ballot, the teller who entered it. */
@@ -17545,15 +16883,14 @@ export interface components {
             extract?: string;
             voter: components["schemas"]["RollVoter"];
         };
+        /** @enum {string} */
+        ObjectionDecision: "upheld" | "partly" | "rejected";
         /** @description An objection in the staff's list. */
         ObjectionListed: components["schemas"]["ObjectionShown"] & {
             /** @description Whether the objection is unanswered and the objector has added to its text. */
             added_to: boolean;
-            /**
-             * @description What the result is now waiting for, if anything. Only the response to an answer includes this.
-             * @enum {string}
-             */
-            awaiting?: "ruling" | "recount";
+            /** @description What the result is now waiting for, if anything. Only the response to an answer includes this. */
+            awaiting?: components["schemas"]["Awaited"];
             /**
              * @description Whether the objection came after the announcement. If so, the answer can name the voters
              *     whose votes are in doubt.
@@ -17587,41 +16924,36 @@ export interface components {
         };
         /** @description The public view of an objection. */
         ObjectionShown: {
-            /** @enum {string} */
-            about: "roll" | "candidates" | "notice" | "ballot" | "result";
+            about: components["schemas"]["ObjectionTopic"];
             /** @description The answer. Missing until the objection is answered. */
             answer?: components["schemas"]["AnswerShown"];
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /** @description The objector's masked name, for example `王**`. */
             name: string;
             /** Format: int64 */
             number: number;
+            /** @description The poll's state when the objection was submitted. */
+            state: components["schemas"]["Phase"];
             /**
-             * @description The poll's state when the objection was submitted.
-             * @enum {string}
-             */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-            /**
-             * Format: date-time
              * @description When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
              *     anyway, this field is omitted.
              */
-            withdrawn_at?: string;
+            withdrawn_at?: components["schemas"]["DateTime"];
         };
         /** @description The reference number of a new objection. The answer will use this number. */
         ObjectionTaken: {
             /** Format: int64 */
             number: number;
         };
+        /** @enum {string} */
+        ObjectionTopic: "roll" | "candidates" | "notice" | "ballot" | "result";
         /** @description Turnout of a whole poll. */
         OfAll: {
             /**
              * @description Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
              *     be so many that `turnout` says little, and otherwise `partial`.
-             * @enum {string}
              */
-            coverage?: "unknown" | "partial" | "complete";
+            coverage?: components["schemas"]["Coverage"];
             /** @description The turnout so far. It is missing during voting if the rule set requires it to be hidden. */
             turnout?: components["schemas"]["Turnout"];
         };
@@ -17655,6 +16987,8 @@ export interface components {
             /** @description The name as printed on the ballot. */
             name: string;
         };
+        /** @enum {string} */
+        OfferKind: "confirm" | "no_number" | "number_of" | "same_person" | "names" | "owner_unknown" | "word" | "keep_row" | "together" | "drop_row" | "leave_out";
         /** @description A predefined answer. */
         OfferedAnswer: {
             /** @description The number of other questions that `alike` would answer in the same way. */
@@ -17681,9 +17015,8 @@ export interface components {
              *     - `together`: treat the rows as co-owners.
              *     - `drop_row`: exclude one of several rows for the same flat.
              *     - `leave_out`: exclude the row.
-             * @enum {string}
              */
-            kind: "confirm" | "no_number" | "number_of" | "same_person" | "names" | "owner_unknown" | "word" | "keep_row" | "together" | "drop_row" | "leave_out";
+            kind: components["schemas"]["OfferKind"];
             /** @description The lines that the answer leaves out. */
             left_out: number[];
             /** @description Whether a remark in the file explicitly supports this answer. */
@@ -17702,6 +17035,10 @@ export interface components {
             /** @description The subdistrict office's id. */
             office: string;
         };
+        /** @enum {string} */
+        OfficeEvent: "asked" | "handed_in" | "returned" | "accepted" | "refused";
+        /** @enum {string} */
+        OfficeKind: "street" | "district";
         /** @description An office's name, district and address. */
         OfficeUpdate: {
             /**
@@ -17731,18 +17068,6 @@ export interface components {
             /** @description SHA-256 of the file, hexadecimal. */
             sha256: string;
         };
-        /** @description The progress of entering envelopes that were received offline. */
-        OfflineState: {
-            /** @description Whether the tellers have prepared the offline form. */
-            prepared: boolean;
-            /**
-             * Format: date-time
-             * @description The deadline for entering envelopes. Present only between the end of voting and the opening
-             *     of the boxes.
-             */
-            until?: string;
-            waiting: components["schemas"]["EnvelopeWaiting"][];
-        };
         /** @description A person whom the roll lists as a right holder of the unit. */
         OnRoll: {
             certificate: string;
@@ -17766,11 +17091,8 @@ export interface components {
              * @description The deadline (inclusive).
              */
             due: string;
-            /**
-             * @description The kind of duty. More kinds may be added later.
-             * @enum {string}
-             */
-            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
+            /** @description The kind of duty. More kinds may be added later. */
+            duty: components["schemas"]["Duty"];
             law: components["schemas"]["Citation"];
             /**
              * @description The id of the related poll, term, event, meeting or petition. For a periodic duty, the last
@@ -17803,8 +17125,7 @@ export interface components {
             due: components["schemas"]["Due"][];
             /** @description The election's fingerprint φ. */
             phi: string;
-            /** Format: date-time */
-            prepared_at: string;
+            prepared_at: components["schemas"]["DateTime"];
             /** @description Whether the service is the poll's trustee. */
             service_key?: boolean;
         };
@@ -17819,6 +17140,8 @@ export interface components {
             name: string;
             paper: components["schemas"]["Votes"];
         };
+        /** @enum {string} */
+        OrderDoubtKind: "unknown_character" | "unknown_sequence" | "same_strokes" | "same_name";
         /**
          * @description A rule for the order of candidates.
          * @enum {string}
@@ -17835,8 +17158,7 @@ export interface components {
         };
         /** @description The decision not to merge two voters who share some right holders. */
         OverlapDecision: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /** @description The account that made the decision. */
             by: string;
             reason: string;
@@ -17866,16 +17188,13 @@ export interface components {
         };
         /** @description A legal period that the chair overrode, with the reason. */
         OverrideShown: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /**
-             * Format: date-time
              * @description When the period would have ended. Missing if the rule set has no holiday calendar for that
              *     year.
              */
-            due?: string;
-            /** @enum {string} */
-            period: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
+            due?: components["schemas"]["DateTime"];
+            period: components["schemas"]["LegalPeriod"];
             /** @description The chair's reason. */
             reason: string;
         };
@@ -17918,8 +17237,7 @@ export interface components {
             /** @description The poll's current stage number, out of `stages`, as in the community's task list. */
             stage: number;
             stages: number;
-            /** @enum {string} */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            state: components["schemas"]["Phase"];
             title: string;
             /** @description The number and floor area of the owners who have voted. Missing until voting starts. */
             took_part?: components["schemas"]["Counted"];
@@ -17940,10 +17258,8 @@ export interface components {
         OwnClaim: {
             /** @description The staff's answer. */
             answer?: string;
-            /** Format: date-time */
-            created_at: string;
-            /** Format: date-time */
-            decided_at?: string;
+            created_at: components["schemas"]["DateTime"];
+            decided_at?: components["schemas"]["DateTime"];
             /**
              * Format: date
              * @description The deadline for the staff's reply. Present only for a pending phone number change.
@@ -17954,8 +17270,7 @@ export interface components {
             number: string;
             /** @description True if it was submitted by a signed-in owner, and missing otherwise. */
             signed_in?: boolean;
-            /** @enum {string} */
-            state: "open" | "confirmed" | "rejected" | "withdrawn";
+            state: components["schemas"]["ClaimStatus"];
             unit: components["schemas"]["Unit"];
         };
         /** @description A request for a verification code. */
@@ -17983,8 +17298,9 @@ export interface components {
         };
         /** @description An issue or an objection to a consultation, as shown to the owner who raised it. */
         OwnIssue: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
+            /** @description The replies that are not public yet. */
+            held_replies: components["schemas"]["HeldReply"][];
             /** @description The id of the consultation, if the issue is an objection to one. */
             list?: string;
             /** Format: int64 */
@@ -17994,8 +17310,7 @@ export interface components {
             reply?: components["schemas"]["LatestIssueReply"];
             /** @description False if somebody typed the owner's name and number without signing in. */
             signed_in: boolean;
-            /** @enum {string} */
-            state: "new" | "open" | "closed";
+            state: components["schemas"]["IssueState"];
             /** @description The staff's summary. Missing until they accept the issue. */
             summary?: string;
             /** @description The owner's original text, including any follow-up comments. */
@@ -18010,11 +17325,8 @@ export interface components {
         /** @description A voter's latest response. */
         OwnLine: {
             answers: (number | null)[];
-            /**
-             * Format: date-time
-             * @description When the owner signed.
-             */
-            at: string;
+            /** @description When the owner signed. */
+            at: components["schemas"]["DateTime"];
             /**
              * @description The indexes of all chosen options for each question. `answers` contains only the first
              *     option.
@@ -18022,9 +17334,8 @@ export interface components {
             choices: number[][];
             comment?: components["schemas"]["ListRemark"];
             /** @description `kept_over_changed_number`: a response from a changed phone number did not replace this one. */
-            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
-            /** @enum {string} */
-            way: "phone" | "door" | "paper" | "mandate";
+            marks: components["schemas"]["LineMark"][];
+            way: components["schemas"]["ResponseMethod"];
             withdrawn: boolean;
         };
         /** @description The owner's flats, latest response and comments in a list. */
@@ -18059,11 +17370,8 @@ export interface components {
         };
         /** @description A nomination as shown to the nominee. */
         OwnNomination: {
-            /**
-             * Format: date-time
-             * @description When the form was received.
-             */
-            created_at: string;
+            /** @description When the form was received. */
+            created_at: components["schemas"]["DateTime"];
             /** @description The reviewer's reason for dismissing the form. Missing unless it was dismissed. */
             dismissal?: string;
             /** @description The submitted form. Missing after the personal data has been erased. */
@@ -18076,14 +17384,10 @@ export interface components {
             /** @description The poll's id. */
             poll: string;
             /** @description Reasons for a rejection. */
-            reasons: ("not_an_owner" | "no_full_capacity" | "serves_property_company" | "owes_property_fee" | "owes_maintenance_fund" | "illegal_building" | "dishonest_or_convicted" | "untrue_statement" | "conflict_of_office" | "objection_upheld" | "local_rule")[];
-            /**
-             * @description Why the chair removed the nominee. Missing unless they were removed.
-             * @enum {string}
-             */
-            removal?: "died" | "not_on_roll" | "duplicate";
-            /** @enum {string} */
-            standing: "awaits_consent" | "in_review" | "accepted" | "rejected" | "withdrawn";
+            reasons: components["schemas"]["NominationRejectionReason"][];
+            /** @description Why the chair removed the nominee. Missing unless they were removed. */
+            removal?: components["schemas"]["RemovalCause"];
+            standing: components["schemas"]["NominationStatus"];
             /**
              * @description Whether the nominee withdrew after the announcement. The name then stays on the ballot; the
              *     notice board explains this.
@@ -18097,26 +17401,19 @@ export interface components {
         };
         /** @description An owner's newest nomination in one poll. */
         OwnNominationRow: {
-            /** Format: date-time */
-            created_at: string;
+            created_at: components["schemas"]["DateTime"];
             /** @description The poll's id. */
             poll: string;
             poll_title: string;
-            /** @enum {string} */
-            standing: "awaits_consent" | "in_review" | "accepted" | "rejected" | "withdrawn";
+            standing: components["schemas"]["NominationStatus"];
         };
         /** @description An objection to a poll, as the objector sees it. */
         OwnObjection: {
-            /** @enum {string} */
-            about: "roll" | "candidates" | "notice" | "ballot" | "result";
+            about: components["schemas"]["ObjectionTopic"];
             answer?: string;
-            /** Format: date-time */
-            at: string;
-            /**
-             * @description The decision. This field and `answer` are missing until the objection is answered.
-             * @enum {string}
-             */
-            decision?: "upheld" | "partly" | "rejected";
+            at: components["schemas"]["DateTime"];
+            /** @description The decision. This field and `answer` are missing until the objection is answered. */
+            decision?: components["schemas"]["ObjectionDecision"];
             /** Format: int64 */
             number: number;
             /** @description The poll's id. */
@@ -18152,28 +17449,23 @@ export interface components {
             contact_name?: string;
             /** @description The phone number of the poll's contact. */
             contact_phone?: string;
+            /** @description The deadline for staff to visit or call. Present only in the states `waiting` and `ready`. */
+            due?: components["schemas"]["DateTime"];
             /**
-             * Format: date-time
-             * @description The deadline for staff to visit or call. Present only in the states `waiting` and `ready`.
-             */
-            due?: string;
-            /**
-             * Format: date-time
              * @description When the latest paper ballot was handed over or posted. Shown only to a signed-in owner, in
              *     the state `delivered`.
              */
-            issued_at?: string;
+            issued_at?: components["schemas"]["DateTime"];
             /** @description The poll's id. */
             poll: string;
-            /** Format: date-time */
-            since: string;
-            /** @enum {string} */
-            state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
+            since: components["schemas"]["DateTime"];
+            state: components["schemas"]["RequestState"];
             /** @description Whether voting has ended or was cancelled. */
             voting_over: boolean;
-            /** @enum {string} */
-            way: "slip" | "paper" | "sms" | "post" | "proxy";
+            way: components["schemas"]["RequestedMethod"];
         };
+        /** @enum {string} */
+        OwnReview: "not_given" | "given" | "barred";
         /** @description A voter's estimated share of the cost of a proposal or an offer. */
         OwnShare: {
             /**
@@ -18210,18 +17502,14 @@ export interface components {
              * @description The area in 0.01 m².
              */
             area: number;
-            /**
-             * Format: date-time
-             * @description When the owner signed or withdrew.
-             */
-            at: string;
+            /** @description When the owner signed or withdrew. */
+            at: components["schemas"]["DateTime"];
             units: components["schemas"]["Address"][];
             /**
              * @description How it was collected. `phone` means that the owner sent it; otherwise the initiator entered
              *     it.
-             * @enum {string}
              */
-            way: "phone" | "door" | "paper" | "mandate";
+            way: components["schemas"]["ResponseMethod"];
         };
         /** @description The share of one of a voter's units. */
         OwnUnitShare: components["schemas"]["Address"] & {
@@ -18266,28 +17554,24 @@ export interface components {
          *     this person.
          */
         OwnerCodeSent: {
-            /**
-             * Format: date-time
-             * @description The earliest time at which the code can be resent. It can be resent only once.
-             */
-            again_at: string;
+            /** @description The earliest time at which the code can be resent. It can be resent only once. */
+            again_at: components["schemas"]["DateTime"];
             /** @description Identifies this request. Send it back together with the code. */
             challenge: string;
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /**
-             * Format: date-time
              * @description When to try again, if no code was sent because the phone number has reached its limit.
              *     Present only if the `yepiao_owner` cookie remembers this owner.
              */
-            limited_until?: string;
+            limited_until?: components["schemas"]["DateTime"];
             sms_unavailable?: components["schemas"]["SmsUnavailable"];
         };
         /** @description A right holder of a corrected unit. */
         OwnerCorrection: {
             /**
              * @description The ID number as written on the document. If omitted, the right holder with this name keeps
-             *     their ID number. Only a keyed digest and the last four characters are stored.
+             *     their ID number. Another number counts as a sale, so the phone numbers are not kept. Only a
+             *     keyed digest and the last four characters are stored.
              */
             id_number?: string | null;
             /** @description Whether the owner has died. No ballot is accepted in their name. Omit it to keep the mark. */
@@ -18327,11 +17611,8 @@ export interface components {
             objections: components["schemas"]["OwnObjection"][];
             /** @description The owner's masked number. Missing if the roll has none. */
             phone?: string;
-            /**
-             * Format: date-time
-             * @description When the phone number was last changed or added after the community's first roll.
-             */
-            phone_changed_at?: string;
+            /** @description When the phone number was last changed or added after the community's first roll. */
+            phone_changed_at?: components["schemas"]["DateTime"];
             /**
              * @description The ids of the polls that cover one of these units, from the publication of the roll until
              *     voting ends.
@@ -18349,8 +17630,7 @@ export interface components {
         OwnerPass: {
             /** @description The in-person check with which the owner signed in, if they did not use a code. */
             check?: components["schemas"]["AdvanceCheck"];
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /** @description An id that distinguishes owners who share a browser. */
             id: string;
             /** @description The name as written on the roll. */
@@ -18435,7 +17715,7 @@ export interface components {
             share?: string | null;
             /** @description The stairwell (单元), if the unit is in one. */
             stair?: string | null;
-            use?: ("residential" | "shop" | "parking" | "storage") | null;
+            use?: components["schemas"]["UnitUse"] | null;
         };
         /** @description The owners of a community. */
         OwnerRows: {
@@ -18478,7 +17758,7 @@ export interface components {
                 after?: components["schemas"]["UnitShown"] | null;
                 before?: components["schemas"]["UnitShown"] | null;
                 /** @description The names of the unit's properties that changed. */
-                facets: ("use" | "area" | "area_basis" | "certificate" | "holders" | "share" | "developer" | "representative" | "guardian")[];
+                facets: components["schemas"]["RollFacet"][];
             })[];
             /** @description `cursor` for the next page; missing on the last page. */
             next?: string;
@@ -18514,8 +17794,7 @@ export interface components {
                 amounts: number[];
                 /** Format: int64 */
                 area_centi_m2: number;
-                /** @enum {string} */
-                use: "residential" | "shop" | "parking" | "storage";
+                use: components["schemas"]["UnitUse"];
             })[];
             /** @description `cursor` for the next page; missing on the last page. */
             next?: string;
@@ -18576,8 +17855,7 @@ export interface components {
              * @example http://localhost:8080
              */
             address?: string | null;
-            /** @enum {string} */
-            method: "independent" | "read_aloud";
+            method: components["schemas"]["CountMethod"];
         };
         /** @description The key for one teller's unfinished count. */
         PaperDraftKey: {
@@ -18588,9 +17866,8 @@ export interface components {
             /**
              * @description The method to count with: that of any submitted totals, or else your choice, or else a
              *     colleague's. The default is `read_aloud`, and `independent` for a recount.
-             * @enum {string}
              */
-            method: "independent" | "read_aloud";
+            method: components["schemas"]["CountMethod"];
             typist?: components["schemas"]["PaperTypist"];
         };
         /** @description A paper ballot issued to a voter. */
@@ -18622,11 +17899,8 @@ export interface components {
         PaperListed: {
             /** @description The address in `room`, split into its components. */
             address?: components["schemas"]["Address"];
-            /**
-             * @description Why the paper ballot is invalid.
-             * @enum {string}
-             */
-            because?: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
+            /** @description Why the paper ballot is invalid. */
+            because?: components["schemas"]["InvalidReason"];
             /**
              * Format: int64
              * @description The voter's number on the roll.
@@ -18635,8 +17909,7 @@ export interface components {
             room?: string;
             /** @description The serial on the envelope: `ABCD-EFGH`. */
             serial: string;
-            /** @enum {string} */
-            state: "unused" | "issued" | "handed_over" | "valid" | "void" | "duplicate";
+            state: components["schemas"]["PaperState"];
         };
         /** @description A colleague who may count. Once one of them has entered totals, the others are not listed. */
         PaperPartner: {
@@ -18667,17 +17940,13 @@ export interface components {
         PaperReceived: {
             /** @description The same flat as `room`, as a structured address. */
             address: components["schemas"]["Address"];
-            /**
-             * @description Why the paper ballot is not valid.
-             * @enum {string}
-             */
-            because?: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
+            /** @description Why the paper ballot is not valid. */
+            because?: components["schemas"]["InvalidReason"];
             /**
              * @description `valid` (the paper ballot is counted), `void` (it is not counted) or `duplicate` (the
              *     envelope stays sealed).
-             * @enum {string}
              */
-            fate: "valid" | "void" | "duplicate";
+            fate: components["schemas"]["PaperStatus"];
             /**
              * @description Whether the teller must act on `said` although the envelope is valid, because the voter has
              *     both an original and a replacement, or because the envelope is disputed.
@@ -18705,8 +17974,7 @@ export interface components {
         };
         /** @description A restart of the count before its sheet was sealed. */
         PaperRestart: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /** @description The teller who restarted the count. */
             by: string;
             reason: string;
@@ -18721,17 +17989,20 @@ export interface components {
             /** @description The hexadecimal SHA-256 of `paper.json`, as recorded in the public log. */
             sheet: string;
         };
+        /** @enum {string} */
+        PaperState: "unused" | "issued" | "handed_over" | "valid" | "void" | "duplicate";
+        /** @enum {string} */
+        PaperStatus: "valid" | "void" | "duplicate";
         /** @description The totals of one teller. */
         PaperTally: {
-            method?: ("independent" | "read_aloud") | null;
+            method?: components["schemas"]["CountMethod"] | null;
             pile: components["schemas"]["PaperPile"];
             /** @description The totals for each question, in the election's order. */
             questions: components["schemas"]["PaperCounted"][];
         };
         /** @description A teller who has counted the paper ballots. */
         PaperTeller: {
-            /** Format: date-time */
-            entered: string;
+            entered: components["schemas"]["DateTime"];
             name: string;
         };
         /** @description The totals on which two tellers agree. */
@@ -18783,9 +18054,8 @@ export interface components {
             /**
              * @description How this round is counted, once somebody has entered totals. It is `read_aloud` if either
              *     teller said so.
-             * @enum {string}
              */
-            method?: "independent" | "read_aloud";
+            method?: components["schemas"]["CountMethod"];
             /**
              * Format: int64
              * @description How many unreturned ballots the caller gave out, and therefore cannot receive. Only
@@ -18795,9 +18065,8 @@ export interface components {
             /**
              * @description The caller's last step in this round: `entered` the totals, or `uploaded` the signed sheet.
              *     Only `GET …/papers` includes it.
-             * @enum {string}
              */
-            own_step?: "entered" | "uploaded";
+            own_step?: components["schemas"]["CountStep"];
             /**
              * @description The colleagues who could make the other count. Check your pair here before you start. Only
              *     `GET …/papers` includes it, and only while you may count.
@@ -18819,11 +18088,8 @@ export interface components {
             round: number;
             /** @description SHA-256 of the scan of the signed sheet, hexadecimal. */
             scan?: string;
-            /**
-             * Format: date-time
-             * @description When the sheet was sealed.
-             */
-            sealed_at?: string;
+            /** @description When the sheet was sealed. */
+            sealed_at?: components["schemas"]["DateTime"];
             /**
              * @description The serials of envelopes that were lost or disowned, and replaced. Take them out of the box,
              *     keep them sealed and count them as void. Missing if there are none.
@@ -18843,30 +18109,20 @@ export interface components {
         };
         /** @description The participants, without their choices. */
         Participants: {
-            /**
-             * Format: date-time
-             * @description When the result was published.
-             */
-            published_at: string;
+            /** @description When the result was published. */
+            published_at: components["schemas"]["DateTime"];
             /** @description The number of participants and their total area in 0.01 m², as stated on the certificate. */
             took_part: components["schemas"]["Weights"];
-            /**
-             * Format: date-time
-             * @description The deadline for objections to the result. The list is removed once the result is final.
-             */
-            until?: string;
+            /** @description The deadline for objections to the result. The list is removed once the result is final. */
+            until?: components["schemas"]["DateTime"];
             /** @description The participants, in the order of the roll. */
             voters: components["schemas"]["Page_RollVoter"];
         };
         /** @description A legal period that has begun. */
         PeriodShown: {
-            /** Format: date-time */
-            began: string;
-            /**
-             * Format: date-time
-             * @description When the period ends (exclusive).
-             */
-            ends?: string;
+            began: components["schemas"]["DateTime"];
+            /** @description When the period ends (exclusive). */
+            ends?: components["schemas"]["DateTime"];
             /**
              * Format: int32
              * @description The year for which the rule set has no holiday calendar, if there is one.
@@ -18885,8 +18141,7 @@ export interface components {
              */
             last_day?: string;
             name: components["schemas"]["Words"];
-            /** @enum {string} */
-            period: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
+            period: components["schemas"]["LegalPeriod"];
             /**
              * @description Whether the notice still has to be posted at some places. If so, the end of the period is
              *     not known yet.
@@ -18923,11 +18178,8 @@ export interface components {
              *     `answering_poll`.
              */
             cancelled_poll?: string;
-            /**
-             * Format: date-time
-             * @description When the petition expires, unless it is submitted earlier.
-             */
-            closes_at: string;
+            /** @description When the petition expires, unless it is submitted earlier. */
+            closes_at: components["schemas"]["DateTime"];
             /**
              * Format: int64
              * @description The number of days from `due` to `voting_day`, or to today if there is no `voting_day`.
@@ -18940,18 +18192,15 @@ export interface components {
             due?: components["schemas"]["DueDay"];
             /** @description The number and area of all owners when the petition began. */
             entitled: components["schemas"]["Counted"];
-            /** Format: date-time */
-            handed_in_at?: string;
+            handed_in_at?: components["schemas"]["DateTime"];
             /**
              * @description False if the community had no roll when the petition began. All figures are then
              *     self-declared and unverified (未核对).
              */
             has_roll: boolean;
             id: string;
-            /** @enum {string} */
-            kind: "meeting" | "recall" | "first_meeting";
-            /** Format: date-time */
-            opened_at: string;
+            kind: components["schemas"]["PetitionKind"];
+            opened_at: components["schemas"]["DateTime"];
             /**
              * @description Whether the threshold is reached. Present only together with `signed`. A threshold whose
              *     `citation.basis` is not `L` does not keep the petition from being submitted.
@@ -18974,8 +18223,7 @@ export interface components {
              *     had already signed.
              */
             signers?: number;
-            /** @enum {string} */
-            state: "open" | "handed_in" | "abandoned" | "lapsed";
+            state: components["schemas"]["PetitionState"];
             /** @description Present if a supervisor or the operator took the text down. */
             taken_down?: components["schemas"]["TakeDownMark"];
             /** @description Whether owners get an SMS when the initiator enters a signature for them. */
@@ -19027,20 +18275,18 @@ export interface components {
             /** @description The office to submit the signatures to. Missing if the community has no subdistrict office. */
             street_office?: components["schemas"]["SupervisingOffice"];
         };
+        /** @enum {string} */
+        PetitionKind: "meeting" | "recall" | "first_meeting";
         /** @description The pass of a signer or of an initiator. */
         PetitionPass: {
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /** @description Send this value in the header `Yepiao-Secret`. */
             secret: string;
         };
         /** @description A supervisor who has read the signers' names. */
         PetitionReader: {
-            /**
-             * Format: date-time
-             * @description When the supervisor last read the names.
-             */
-            at: string;
+            /** @description When the supervisor last read the names. */
+            at: components["schemas"]["DateTime"];
             name: string;
         };
         /** @description A valid signature. */
@@ -19050,11 +18296,8 @@ export interface components {
              * @description The area in 0.01 m². 0 if it is withheld.
              */
             area: number;
-            /**
-             * Format: date-time
-             * @description When the owner signed.
-             */
-            at: string;
+            /** @description When the owner signed. */
+            at: components["schemas"]["DateTime"];
             /** @description True if the signer was checked in person instead of entering an SMS code. */
             checked_in_person?: boolean;
             /**
@@ -19085,13 +18328,13 @@ export interface components {
              *     `area_is_withheld` is true.
              */
             units: components["schemas"]["Address"][];
-            /** @enum {string} */
-            way: "phone" | "door" | "paper" | "mandate";
+            way: components["schemas"]["ResponseMethod"];
         };
+        /** @enum {string} */
+        PetitionState: "open" | "handed_in" | "abandoned" | "lapsed";
         /** @description The current threshold for one kind of petition in this community. */
         PetitionTerms: {
-            /** @enum {string} */
-            kind: "meeting" | "recall" | "first_meeting";
+            kind: components["schemas"]["PetitionKind"];
             threshold: components["schemas"]["PetitionThreshold"];
         };
         /** @description The support that a petition needs. */
@@ -19102,11 +18345,8 @@ export interface components {
              */
             area?: number;
             citation: components["schemas"]["Citation"];
-            /**
-             * @description The measure that must reach the threshold: people only, both people and area, or either one.
-             * @enum {string}
-             */
-            of: "people" | "both" | "either";
+            /** @description The measure that must reach the threshold: people only, both people and area, or either one. */
+            of: components["schemas"]["DutyMeasure"];
             /**
              * Format: int64
              * @description The minimum number of signers. Missing while the total number of owners is unknown.
@@ -19144,6 +18384,10 @@ export interface components {
             code: string;
             owner: components["schemas"]["Petitioner"];
         };
+        /** @enum {string} */
+        Phase: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+        /** @enum {string} */
+        PhoneLaw: "allowed" | "platform_reported" | "platform";
         /** @description A stored photo. */
         PhotoKept: {
             /** @description SHA-256 of the photo. */
@@ -19167,11 +18411,8 @@ export interface components {
             ballot: components["schemas"]["PlaceBallots"];
             /** @description Whether the rule `non_response` must not be `follows_majority`. */
             forbids_second_tally: boolean;
-            /**
-             * @description The `unsupported_place` that communities here stored before the place was supported.
-             * @enum {string}
-             */
-            formerly_unsupported_as?: "guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan";
+            /** @description The `unsupported_place` that communities here stored before the place was supported. */
+            formerly_unsupported_as?: components["schemas"]["UnsupportedPlace"];
             /** @example jilin-changchun */
             id: string;
             name: components["schemas"]["Words"];
@@ -19187,21 +18428,15 @@ export interface components {
             /** @description Whether Yepiao can hold an official poll here. */
             supported: boolean;
             tellers?: components["schemas"]["PlaceTellers"];
-            /**
-             * @description The value for the `unsupported_place` of a community here, unless the place is supported.
-             * @enum {string}
-             */
-            unsupported_place?: "guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan";
+            /** @description The value for the `unsupported_place` of a community here, unless the place is supported. */
+            unsupported_place?: components["schemas"]["UnsupportedPlace"];
             /** @description Anything else that can invalidate a poll, with its articles. */
             unusual?: components["schemas"]["Words"];
         };
         /** @description Whether ballots may be secret. */
         PlaceBallots: {
-            /**
-             * @description `signed` if the law asks for named (记名) or real-name (实名) votes.
-             * @enum {string}
-             */
-            law: "secret" | "signed";
+            /** @description `signed` if the law asks for named (记名) or real-name (实名) votes. */
+            law: components["schemas"]["BallotLaw"];
             /** @description An explanation for staff, with its articles and their dates. */
             text: components["schemas"]["Words"];
         };
@@ -19212,9 +18447,8 @@ export interface components {
             /**
              * @description `platform` if the law prescribes the official platform, and `platform_reported` if only a
              *     secondary source says so.
-             * @enum {string}
              */
-            law: "allowed" | "platform_reported" | "platform";
+            law: components["schemas"]["PhoneLaw"];
             /** @description An explanation for staff, with its articles and their dates. */
             text: components["schemas"]["Words"];
         };
@@ -19257,8 +18491,7 @@ export interface components {
             post_by?: string;
             /** @description Whether the dates may still change, because the rule set has no holiday calendar for them. */
             provisional: boolean;
-            /** @enum {string} */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            state: components["schemas"]["Phase"];
             /**
              * Format: date
              * @description The last day of the publication, nomination or voting period. For `filed`, this is the
@@ -19277,6 +18510,8 @@ export interface components {
             /** @description Warnings to check before anything is printed. */
             warnings: components["schemas"]["WarningShown"][];
         };
+        /** @enum {string} */
+        PollChange: "cancelled" | "delayed";
         /**
          * @description The preparatory group's contact details for owners. They are public: printed on slips and shown
          *     on the owners' page.
@@ -19313,8 +18548,7 @@ export interface components {
         };
         /** @description A scan or photo. */
         PollDocument: {
-            /** Format: date-time */
-            added_at: string;
+            added_at: components["schemas"]["DateTime"];
             /**
              * @description Present and true if the document was added after the result was filed. Anybody with
              *     `may_add` can delete it, even though the folder's `may_remove` is false.
@@ -19325,11 +18559,8 @@ export interface components {
             /** @description SHA-256 of the file. */
             digest: string;
             id: string;
-            /**
-             * @description `image/jpeg` or `application/pdf`.
-             * @enum {string}
-             */
-            media: "image/jpeg" | "application/pdf";
+            /** @description `image/jpeg` or `application/pdf`. */
+            media: components["schemas"]["StoredMediaType"];
             /**
              * @description Present and true if a recount, an annulment or a draw has since changed what the document
              *     states. The checklist and the filing bundle leave it out.
@@ -19362,9 +18593,8 @@ export interface components {
             /**
              * @description With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark
              *     each one 同意, 反对 or 弃权.
-             * @enum {string}
              */
-            vote: "up_to_seats" | "each";
+            vote: components["schemas"]["CommitteeVote"];
         } | {
             /**
              * Format: int64
@@ -19372,21 +18602,15 @@ export interface components {
              */
             amount?: number;
             annexes?: components["schemas"]["Annex"][];
-            /** @description The same as `meaning`, with defaults filled in for missing fields. */
-            effective_meaning?: components["schemas"]["ItemMeaning"];
             /**
              * @description The majority required among participants, both by number of voters and by area.
              *     `ordinary`: more than half; `special`: at least three quarters.
-             * @enum {string}
              */
-            majority: "ordinary" | "special";
-            /** @description The item's effect, as explicitly set by staff. */
+            majority: components["schemas"]["Majority"];
+            /** @description The item's effect. */
             meaning?: components["schemas"]["ItemMeaning"];
-            /**
-             * @description The subject: one of the nine listed in 民法典 article 278.
-             * @enum {string}
-             */
-            subject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            /** @description The subject: one of the nine listed in 民法典 article 278. */
+            subject: components["schemas"]["ItemSubject"];
             text: string;
             /** @description The question as printed on the ballot. */
             title: string;
@@ -19396,32 +18620,28 @@ export interface components {
             annexes?: components["schemas"]["Annex"][];
             /** @description The headings under which the offers are compared. */
             columns: string[];
-            /** @description The same as `meaning`, with defaults filled in for missing fields. */
-            effective_meaning?: components["schemas"]["ItemMeaning"];
             /**
              * @description The majority that an offer needs among participants, both by number of voters and by
              *     area.
-             * @enum {string}
              */
-            majority: "ordinary" | "special";
-            /** @description The item's effect, as explicitly set by staff. */
+            majority: components["schemas"]["Majority"];
+            /** @description The item's effect. */
             meaning?: components["schemas"]["ItemMeaning"];
             /**
              * @description The offers in the order entered. From the announcement on, they are in the order drawn
              *     with `offer_seed`.
              */
             offers: components["schemas"]["Offer"][];
-            /**
-             * @description The subject: one of the nine listed in 民法典 article 278.
-             * @enum {string}
-             */
-            subject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
+            /** @description The subject: one of the nine listed in 民法典 article 278. */
+            subject: components["schemas"]["ItemSubject"];
             text: string;
             /** @description The question as printed on the ballot. */
             title: string;
             /** @enum {string} */
             type: "choice";
         };
+        /** @enum {string} */
+        PollPurpose: "recall" | "by_election" | "renewal";
         /** @description The result of a poll. */
         PollResult: {
             /**
@@ -19429,22 +18649,17 @@ export interface components {
              *     but decide nothing.
              */
             annulled: number[];
-            /**
-             * @description What must happen before the result can become final.
-             * @enum {string}
-             */
-            awaiting?: "ruling" | "recount";
+            /** @description What must happen before the result can become final. */
+            awaiting?: components["schemas"]["Awaited"];
             /** @description SHA-256 of `certificate.jws`, as on the notice of the result. */
             certificate_digest: string;
             certified: components["schemas"]["Certificate"];
             /**
-             * Format: date-time
              * @description The deadline for objections. After it, the result becomes final automatically if all
              *     objections are answered.
              */
-            comments_until?: string;
-            /** Format: date-time */
-            counted_at: string;
+            comments_until?: components["schemas"]["DateTime"];
+            counted_at: components["schemas"]["DateTime"];
             disclosure: components["schemas"]["ResultDisclosure"];
             /**
              * @description The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
@@ -19474,11 +18689,8 @@ export interface components {
             place_warning?: components["schemas"]["Words"];
             /** @description The poll's id. */
             poll: string;
-            /**
-             * Format: date-time
-             * @description When the result was published (公示).
-             */
-            published_at?: string;
+            /** @description When the result was published (公示). */
+            published_at?: components["schemas"]["DateTime"];
             /** @description SHA-256 of the record. It changes after a correction or a new disclosure. */
             record_digest: string;
             /** @description The rulings on this result, oldest first. An order that is still `proposed` has no effect. */
@@ -19488,11 +18700,8 @@ export interface components {
              *     poll's personal data is erased.
              */
             second_tally?: components["schemas"]["ResultSecondTally"];
-            /**
-             * @description `counted`, `published`, `final` or `filed`.
-             * @enum {string}
-             */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /** @description `counted`, `published`, `final` or `filed`. */
+            state: components["schemas"]["Phase"];
             /** @description SHA-256 of the current certificate, if you asked for an original that has been replaced. */
             superseded_by?: string;
             /** @description SHA-256 of the certificate that this one replaces. */
@@ -19541,11 +18750,8 @@ export interface components {
              *     the meeting notice was posted late.
              */
             start_delayed?: boolean;
-            /**
-             * @description The poll's state.
-             * @enum {string}
-             */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /** @description The poll's state. */
+            state: components["schemas"]["Phase"];
             /** @description All states that this poll passes through, in order. */
             stops: components["schemas"]["RoadStop"][];
             /** @description The current turnout and the turnout required for a valid vote. Present only during voting. */
@@ -19576,9 +18782,8 @@ export interface components {
             /**
              * @description `signed` if the paper ballots show the flat and the owner's signature (记名). Missing if they
              *     are secret.
-             * @enum {string}
              */
-            ballot?: "secret" | "signed";
+            ballot?: components["schemas"]["BallotKind"];
             /** @description The id of the poll from which this poll's settings were copied. */
             began_from?: string;
             /** @description The reason why the poll was cancelled. */
@@ -19588,13 +18793,9 @@ export interface components {
             community: string;
             /** @description The contact person whom owners can ask for help. Missing until it is set. */
             contact?: components["schemas"]["PollContact"];
-            /**
-             * @description Who convenes the meeting and signs its notices.
-             * @enum {string}
-             */
-            convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
-            /** Format: date-time */
-            created_at: string;
+            /** @description Who convenes the meeting and signs its notices. */
+            convener: components["schemas"]["Convener"];
+            created_at: components["schemas"]["DateTime"];
             /**
              * @description Whether the count has left every question undecided. Such a poll becomes final too, but has
              *     nothing to file.
@@ -19631,9 +18832,8 @@ export interface components {
             /**
              * @description The role that runs the poll on the convener's behalf (代录), if it does not represent the
              *     convener.
-             * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+            relayed_by?: components["schemas"]["Enterer"];
             /** @description If this is a re-vote, the id of the poll that ended in a tie. */
             revote_of?: string;
             roll?: components["schemas"]["RollPublished"];
@@ -19649,8 +18849,7 @@ export interface components {
              *     public.
              */
             run_off?: string;
-            /** @enum {string} */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            state: components["schemas"]["Phase"];
             state_name: components["schemas"]["Words"];
             /** @description Candidates removed after the announcement. They stay on the ballot but get no seat. */
             struck: components["schemas"]["StruckShown"][];
@@ -19661,11 +18860,8 @@ export interface components {
         PollTimeStamp: {
             /** @description SHA-256 of the file, hexadecimal. */
             digest: string;
-            /**
-             * Format: date-time
-             * @description The time certified by the time-stamping authority.
-             */
-            time: string;
+            /** @description The time certified by the time-stamping authority. */
+            time: components["schemas"]["DateTime"];
         };
         /** @description The time stamps issued for a poll so far. */
         PollTimeStamps: {
@@ -19676,11 +18872,8 @@ export interface components {
         };
         /** @description The caller's pending tasks in a poll. */
         PollWork: {
-            /**
-             * @description `signed` if the poll uses signed paper ballots (记名). Missing if its ballots are secret.
-             * @enum {string}
-             */
-            ballot?: "secret" | "signed";
+            /** @description `signed` if the poll uses signed paper ballots (记名). Missing if its ballots are secret. */
+            ballot?: components["schemas"]["BallotKind"];
             /**
              * @description Whether the count has left every question undecided. Such a poll still becomes final, but
              *     there is no result to file.
@@ -19693,18 +18886,12 @@ export interface components {
             opening_lacks: components["schemas"]["OpeningLack"][];
             /** @description The poll's id. */
             poll: string;
-            /**
-             * @description The poll's state.
-             * @enum {string}
-             */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /** @description The poll's state. */
+            state: components["schemas"]["Phase"];
             tasks: components["schemas"]["Task"][];
             title: string;
-            /**
-             * Format: date-time
-             * @description When the current legal period or the nomination period ends.
-             */
-            until?: string;
+            /** @description When the current legal period or the nomination period ends. */
+            until?: components["schemas"]["DateTime"];
         };
         /** @description A Schnorr proof of possession. Both numbers are decimal strings. */
         Possession: {
@@ -19721,19 +18908,18 @@ export interface components {
         };
         /** @description A record of whether a notice was posted at one place at one time. */
         Posting: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             id: string;
             /** @description SHA-256 of the photo, hexadecimal. */
             photo: string;
             place: string;
-            /** Format: date-time */
-            recorded_at: string;
+            recorded_at: components["schemas"]["DateTime"];
             /** @description The account that created this record. */
             recorded_by: string;
-            /** @enum {string} */
-            seen: "hangs" | "gone" | "taken_down";
+            seen: components["schemas"]["PostingSeen"];
         };
+        /** @enum {string} */
+        PostingSeen: "hangs" | "gone" | "taken_down";
         /** @description The body of every error response (RFC 9457). */
         Problem: {
             /** @description A stable, machine-readable error code. */
@@ -19749,11 +18935,8 @@ export interface components {
             hint?: string;
             /** @description The request id. The operator needs it to find the request in the log. */
             instance: string;
-            /**
-             * Format: date-time
-             * @description The latest allowed time. Present only if a time was rejected as too late.
-             */
-            latest?: string;
+            /** @description The latest allowed time. Present only if a time was rejected as too late. */
+            latest?: components["schemas"]["DateTime"];
             /**
              * Format: int32
              * @description The HTTP status.
@@ -19807,18 +18990,15 @@ export interface components {
         };
         /** @description Voting dates that leave enough time to post the notice and to reach a turnout of two thirds. */
         ProposedVoting: {
-            /** Format: date-time */
-            closes: string;
-            /** Format: date-time */
-            opens: string;
+            closes: components["schemas"]["DateTime"];
+            opens: components["schemas"]["DateTime"];
         };
         /** @description The scope and expiry of a proxy's authority. */
         ProxyAuthority: {
             instructed: boolean;
             /** @description The positions of the items on which the agent may vote, starting at 0. */
             items: number[];
-            /** Format: date-time */
-            until: string;
+            until: components["schemas"]["DateTime"];
         };
         PublicChange: {
             /** Format: date */
@@ -19861,11 +19041,8 @@ export interface components {
         };
         /** @description The public view of an issue. */
         PublicIssue: {
-            /**
-             * Format: date-time
-             * @description When the issue was raised.
-             */
-            at: string;
+            /** @description When the issue was raised. */
+            at: components["schemas"]["DateTime"];
             /**
              * Format: date
              * @description The deadline for the answer.
@@ -19876,6 +19053,8 @@ export interface components {
              * @description The deadline that the issue had when it was raised. Present only if staff have changed it.
              */
             first_due?: string;
+            /** @description The texts of the replies that await approval. Present only if you send the issue's secret. */
+            held_replies?: components["schemas"]["HeldReply"][];
             /** @description The meetings, named lists and polls that resulted from the issue. */
             links: components["schemas"]["IssueLink"][];
             /** @description The id of the consultation, if the issue is an objection to one. */
@@ -19883,11 +19062,8 @@ export interface components {
             /** Format: int64 */
             number: number;
             overdue: boolean;
-            /**
-             * @description The responsible party. Missing while the issue is `new`.
-             * @enum {string}
-             */
-            party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
+            /** @description The responsible party. Missing while the issue is `new`. */
+            party?: components["schemas"]["IssueParty"];
             /**
              * @description Whether the issue is still unanswered after `first_due`. Extending the deadline does not
              *     reset this flag.
@@ -19898,29 +19074,24 @@ export interface components {
             /**
              * @description `new` until staff accept the issue. An objection to a consultation is unresolved until it is
              *     `closed`.
-             * @enum {string}
              */
-            state: "new" | "open" | "closed";
+            state: components["schemas"]["IssueState"];
             /** @description A summary written by staff. Missing while the issue is `new`. */
             summary?: string;
             /** @description Present if staff have replaced the summary. */
             summary_replaced?: components["schemas"]["TakeDownMark"];
             /**
-             * Format: date-time
              * @description When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
              *     `party` if it was never accepted.
              */
-            withdrawn_at?: string;
+            withdrawn_at?: components["schemas"]["DateTime"];
         };
         /** @description A page of issues, with the counts for all pages. */
         PublicIssues: {
             /** @description The items, in a fixed order. */
             items: {
-                /**
-                 * Format: date-time
-                 * @description When the issue was raised.
-                 */
-                at: string;
+                /** @description When the issue was raised. */
+                at: components["schemas"]["DateTime"];
                 /**
                  * Format: date
                  * @description The deadline for the answer.
@@ -19931,6 +19102,8 @@ export interface components {
                  * @description The deadline that the issue had when it was raised. Present only if staff have changed it.
                  */
                 first_due?: string;
+                /** @description The texts of the replies that await approval. Present only if you send the issue's secret. */
+                held_replies?: components["schemas"]["HeldReply"][];
                 /** @description The meetings, named lists and polls that resulted from the issue. */
                 links: components["schemas"]["IssueLink"][];
                 /** @description The id of the consultation, if the issue is an objection to one. */
@@ -19938,11 +19111,8 @@ export interface components {
                 /** Format: int64 */
                 number: number;
                 overdue: boolean;
-                /**
-                 * @description The responsible party. Missing while the issue is `new`.
-                 * @enum {string}
-                 */
-                party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
+                /** @description The responsible party. Missing while the issue is `new`. */
+                party?: components["schemas"]["IssueParty"];
                 /**
                  * @description Whether the issue is still unanswered after `first_due`. Extending the deadline does not
                  *     reset this flag.
@@ -19953,19 +19123,17 @@ export interface components {
                 /**
                  * @description `new` until staff accept the issue. An objection to a consultation is unresolved until it is
                  *     `closed`.
-                 * @enum {string}
                  */
-                state: "new" | "open" | "closed";
+                state: components["schemas"]["IssueState"];
                 /** @description A summary written by staff. Missing while the issue is `new`. */
                 summary?: string;
                 /** @description Present if staff have replaced the summary. */
                 summary_replaced?: components["schemas"]["TakeDownMark"];
                 /**
-                 * Format: date-time
                  * @description When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
                  *     `party` if it was never accepted.
                  */
-                withdrawn_at?: string;
+                withdrawn_at?: components["schemas"]["DateTime"];
             }[];
             /** @description `cursor` for the next page; missing on the last page. */
             next?: string;
@@ -19986,16 +19154,14 @@ export interface components {
             amount: number;
             /** @description The floors with at least one paying flat, lowest first. */
             floors: components["schemas"]["ListFloorShare"][];
-            /** Format: date-time */
-            saved_at: string;
+            saved_at: components["schemas"]["DateTime"];
         };
         PublicMember: {
             building?: string;
             /** @description Whether the member cannot be found on the newest roll, so that their seat must be checked. */
             in_doubt?: boolean;
             name: string;
-            /** @enum {string} */
-            office: "director" | "deputy" | "member";
+            office: components["schemas"]["CommitteeOffice"];
             /** @description The URL of the photo that was published for the election. */
             photo?: string;
         };
@@ -20007,11 +19173,9 @@ export interface components {
             digest: string;
             /** @description The places that the chair dropped after the notice was frozen. */
             dropped_places?: components["schemas"]["DroppedPlace"][];
-            /** Format: date-time */
-            frozen_at: string;
+            frozen_at: components["schemas"]["DateTime"];
             hung: components["schemas"]["Hung"];
-            /** @enum {string} */
-            kind: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
+            kind: components["schemas"]["NoticeKind"];
             /** @description Digests of the documents that the notice publishes. */
             names: string[];
             parts: components["schemas"]["Text"][];
@@ -20021,9 +19185,8 @@ export interface components {
             /**
              * @description Present if the community's staff signed the notice on behalf of another organisation, or
              *     jointly with one (代录).
-             * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+            relayed_by?: components["schemas"]["Enterer"];
             window?: components["schemas"]["Days"];
         };
         /** @description The public view of a community's petitions. */
@@ -20086,22 +19249,18 @@ export interface components {
              */
             never_began?: boolean;
             /**
-             * Format: date-time
              * @description The nomination deadline that was announced to owners. Present only in the states
              *     `roll_published` and `nominating`. Even after this deadline, nominations are accepted until
              *     the candidates are published.
              */
-            nomination_ends?: string;
+            nomination_ends?: components["schemas"]["DateTime"];
             /**
              * @description Who can download a record: anybody, the community's staff and owners, or nobody.
              * @enum {string}
              */
             record_access: "public" | "restricted" | "erased";
-            /**
-             * Format: date-time
-             * @description The time until which the record is public. Missing until the poll is final or cancelled.
-             */
-            record_public_until?: string;
+            /** @description The time until which the record is public. Missing until the poll is final or cancelled. */
+            record_public_until?: components["schemas"]["DateTime"];
             /** @description Whether the poll belongs to a rehearsal. Its community then has no public page. */
             rehearsal?: boolean;
             /** @description The id of a later public poll that repeats this poll's undecided questions. */
@@ -20186,10 +19345,8 @@ export interface components {
         };
         /** @description When a text was restored (恢复), and by which role. */
         PutBack: {
-            /** Format: date-time */
-            at: string;
-            /** @enum {string} */
-            by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+            at: components["schemas"]["DateTime"];
+            by: components["schemas"]["Enterer"];
         };
         /** @description A row that is shown with a question. */
         QuestionRow: components["schemas"]["At"] & {
@@ -20213,7 +19370,10 @@ export interface components {
              * @description The issue's number. Replies are published under it.
              */
             number: number;
-            /** @description Send it in the `Yepiao-Secret` header to add photos. It cannot be shown again. */
+            /**
+             * @description Send it in the `Yepiao-Secret` header to add photos, and to read replies that are not public
+             *     yet. It cannot be shown again.
+             */
             secret: string;
         };
         /** @description Why a row needs a decision. */
@@ -20242,62 +19402,18 @@ export interface components {
             /** @description The tracker (查票码): the ballot's SHA-256 digest, encoded in base64. */
             tracker: string;
         };
-        /**
-         * @description The response to a request for a code. It does not reveal whether the roll has a phone number for
-         *     this person.
-         */
-        RecordCodeSent: {
-            /** @description The client has to send this value back together with the code. */
-            challenge: string;
-            /** Format: date-time */
-            expires_at: string;
-            sms_unavailable?: components["schemas"]["SmsUnavailable"];
-        };
-        /** @description A token that lets an owner download one poll's record. */
-        RecordPass: {
-            /** Format: date-time */
-            expires_at: string;
-            /** @description Send this value in the header `Yepiao-Secret`. */
-            secret: string;
-        };
-        /** @description An owner who requests access to a record. */
-        RecordReader: {
-            /**
-             * @description The name as written on the roll.
-             * @example 王小明
-             */
-            name: string;
-            unit: components["schemas"]["Unit"];
-        };
-        /** @description An owner's identity and the SMS code that they received. */
-        RecordReaderProof: {
-            /** @description The `challenge` returned when the code was requested. */
-            challenge: string;
-            /** @description The six-digit code from the SMS. */
-            code: string;
-            /**
-             * @description The name as written on the roll.
-             * @example 王小明
-             */
-            name: string;
-            unit: components["schemas"]["Unit"];
-        };
         /** @description A link to the real-name service's page. */
         Referred: {
             /** @description The external service's URL, which the voter opens. */
             address: string;
-            /**
-             * Format: date-time
-             * @description When the reference in the URL expires.
-             */
-            expires_at: string;
+            /** @description When the reference in the URL expires. */
+            expires_at: components["schemas"]["DateTime"];
         };
         /** @description An envelope that was recorded as void. */
         RejectedEnvelope: {
             /** @description The same flat as `room`, as a structured address. */
             address: components["schemas"]["Address"];
-            /** @enum {string} */
-            because: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
+            because: components["schemas"]["InvalidReason"];
             /** @description The name of the person who rejected the envelope. */
             by: string;
             /** @description Whether the caller rejected it, and so cannot reverse the rejection. */
@@ -20334,10 +19450,8 @@ export interface components {
          *     entry.
          */
         RelayedSigner: {
-            /** @enum {string} */
-            by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
-            /** @enum {string} */
-            signer: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+            by: components["schemas"]["Enterer"];
+            signer: components["schemas"]["Convener"];
         };
         /** @description The information that proves the voter's identity. */
         ReleaseAsked: {
@@ -20392,6 +19506,8 @@ export interface components {
             /** @description The reminders sent to the voters of a stairwell, oldest first. */
             stairs: components["schemas"]["StairReminder"][];
         };
+        /** @enum {string} */
+        RemovalCause: "died" | "not_on_roll" | "duplicate";
         /** @description A new proof of possession for a session whose voter was identified. */
         Renewal: {
             credential: string;
@@ -20399,11 +19515,21 @@ export interface components {
             proof: components["schemas"]["Possession"];
             session: string;
         };
+        /** @description The reply to publish. */
+        ReplyApproval: {
+            /**
+             * Format: int64
+             * @description Its position among the issue's replies, from 1.
+             */
+            reply: number;
+        };
         /**
          * @description Whether the message reached the phone.
          * @enum {string}
          */
         Reported: "delivered" | "failed";
+        /** @enum {string} */
+        ReporterDetail: "name" | "room" | "contact";
         /** @description Delivery reports. */
         Reports: {
             reports: components["schemas"]["OneReport"][];
@@ -20411,14 +19537,17 @@ export interface components {
         /** @description A number to call back. Anybody can leave one, so check who answers. */
         RequestCallback: {
             phone: string;
-            /** @enum {string} */
-            way: "slip" | "paper" | "sms" | "post" | "proxy";
+            way: components["schemas"]["RequestedMethod"];
         };
         /** @description The phone numbers that were left with a request. */
         RequestCallbacks: {
             /** @description Oldest first. */
             callbacks: components["schemas"]["RequestCallback"][];
         };
+        /** @enum {string} */
+        RequestState: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
+        /** @enum {string} */
+        RequestedMethod: "slip" | "paper" | "sms" | "post" | "proxy";
         /** @description A new password for the link's account. */
         Reset: {
             /** Format: password */
@@ -20426,6 +19555,10 @@ export interface components {
             /** @description The part of the link after `#`. */
             secret: string;
         };
+        /** @enum {string} */
+        ResolutionVerdict: "passed" | "passed_with_seats_empty" | "not_passed" | "too_few_present";
+        /** @enum {string} */
+        ResponseMethod: "phone" | "door" | "paper" | "mandate";
         /** @description A request to restore an older version of the roll. */
         Restoration: {
             /** @description The id of the newest version that the caller has seen. */
@@ -20459,37 +19592,41 @@ export interface components {
              * @description The sentences to show, each with its `level`. They leave out the rulings and the warnings
              *     about local law, which have their own fields.
              */
-            lines: components["schemas"]["Words"][];
+            lines: components["schemas"]["ResultRemark"][];
         };
         /** @description What an item has decided. Its figures are at the same position in `certified.items`. */
         ResultItem: {
             /**
              * @description `annulled`, or else the item's verdict. While it is `tied`, `winners` is incomplete. Drawing
              *     lots adds the remaining winners and makes it `complete`. A re-vote has its own result.
-             * @enum {string}
              */
-            status: "annulled" | "too_few_took_part" | "carried" | "rejected" | "no_decision" | "too_few_elected" | "tied" | "seats_empty" | "complete";
+            status: components["schemas"]["CertifiedVerdict"];
             /**
              * @description The candidates who take a seat, by rank, or the chosen option. Empty for a proposal, and if
              *     the item was annulled or no committee was formed.
              */
             winners: components["schemas"]["CandidateRanked"][];
         };
+        /** @description One remark about a result, in Chinese and English. */
+        ResultRemark: {
+            en: string;
+            level: components["schemas"]["RemarkLevel"];
+            /** @description Marks a fact to show beside the figures, not just in a full report. */
+            with_figures: boolean;
+            zh: string;
+        };
         /** @description A ruling on a poll's result. */
         ResultRuling: {
-            /** Format: date-time */
-            confirmed_at?: string;
+            confirmed_at?: components["schemas"]["DateTime"];
             /** @description The second person's name at the time. */
             confirmed_by?: string;
             /** @description The positions of the items that the ruling annuls, starting at 0. */
             items: number[];
-            /** @enum {string} */
-            kind: "stands" | "recount" | "annul" | "publish" | "finalize" | "cancel" | "order" | "revoke";
+            kind: components["schemas"]["RulingKind"];
             /** Format: int64 */
             number: number;
             order?: components["schemas"]["AnnulmentOrder"];
-            /** Format: date-time */
-            proposed_at: string;
+            proposed_at: components["schemas"]["DateTime"];
             /** @description The proposer's name at the time. */
             proposed_by: string;
             reason: string;
@@ -20500,8 +19637,7 @@ export interface components {
             revokes?: number;
             /** @description Whether broken seals made a recount impossible. */
             seals_broken: boolean;
-            /** @enum {string} */
-            state: "proposed" | "confirmed" | "revoked" | "withdrawn";
+            state: components["schemas"]["RulingState"];
             /** @description The people who saw that the seals were intact before a recount. */
             witnesses: string[];
         };
@@ -20518,39 +19654,41 @@ export interface components {
         };
         /** @description A review. */
         ReviewMade: {
-            accepts: boolean;
-            /** Format: date-time */
-            at: string;
+            /**
+             * @description While the nomination is undecided, the chair and members see this only once they have given
+             *     their own review. Until then, `reasons` and `note` are empty too.
+             */
+            accepts?: boolean;
+            at: components["schemas"]["DateTime"];
             /** @description The reviewer's account. */
             by: string;
             note: string;
             /** @description Reasons for a rejection. */
-            reasons: ("not_an_owner" | "no_full_capacity" | "serves_property_company" | "owes_property_fee" | "owes_maintenance_fund" | "illegal_building" | "dishonest_or_convicted" | "untrue_statement" | "conflict_of_office" | "objection_upheld" | "local_rule")[];
+            reasons: components["schemas"]["NominationRejectionReason"][];
         };
         /** @description The result of a revocation. */
         RevokedChecks: {
             /** @description The number of checks that were revoked. */
             count: number;
         };
+        /** @enum {string} */
+        Revote: "no" | "once" | "until_close";
         /** @description A state on the timeline. */
         RoadStop: {
             name: components["schemas"]["Words"];
-            /**
-             * Format: date-time
-             * @description When the poll reached this state. Missing if the state has not been reached yet.
-             */
-            reached_at?: string;
-            /** @enum {string} */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /** @description When the poll reached this state. Missing if the state has not been reached yet. */
+            reached_at?: components["schemas"]["DateTime"];
+            state: components["schemas"]["Phase"];
         };
+        /** @enum {string} */
+        Role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
         /** @description A staff member's role after an update. */
         RoleHeld: {
             /** @description The account's id. */
             account: string;
             /** @description The buildings assigned to a canvasser. */
             buildings: string[];
-            /** @enum {string} */
-            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
+            role: components["schemas"]["Role"];
         };
         /** @description The corrections of a published roll. */
         RollCorrections: components["schemas"]["Page_RollChange"] & {
@@ -20563,6 +19701,8 @@ export interface components {
             with_parking: components["schemas"]["Votes"];
             without_parking: components["schemas"]["Votes"];
         };
+        /** @enum {string} */
+        RollDoubt: "not_on_roll" | "duplicate";
         /** @description The effects that a roll change would have on owners. */
         RollEffects: {
             /** @description The number of right holders whose SMS number would be added, changed or removed. */
@@ -20584,6 +19724,8 @@ export interface components {
              */
             lost_registrations?: number;
         };
+        /** @enum {string} */
+        RollFacet: "use" | "area" | "area_basis" | "certificate" | "holders" | "share" | "developer" | "representative" | "guardian";
         /** @description The published roll (名册公示). */
         RollHanging: {
             /**
@@ -20596,13 +19738,9 @@ export interface components {
              *     Areas are in 0.01 m².
              */
             parking_counts: boolean;
-            /** Format: date-time */
-            published_at: string;
-            /**
-             * Format: date-time
-             * @description When the publication ends. Missing if the rule set has no holiday calendar for that year.
-             */
-            until?: string;
+            published_at: components["schemas"]["DateTime"];
+            /** @description When the publication ends. Missing if the rule set has no holiday calendar for that year. */
+            until?: components["schemas"]["DateTime"];
             /** @description The voters, in the order of the roll. */
             voters: components["schemas"]["Page_RollVoter"];
             with_parking: components["schemas"]["Weights"];
@@ -20612,8 +19750,7 @@ export interface components {
         RollImport: {
             /** @description The newest version of the roll when the file was uploaded; missing if there was none. */
             base?: string | null;
-            /** Format: date-time */
-            begun_at: string;
+            begun_at: components["schemas"]["DateTime"];
             /** @description The account that started the import. */
             begun_by: string;
             /** @description SHA-256 of the file. */
@@ -20622,17 +19759,17 @@ export interface components {
             preview?: components["schemas"]["ImportPreview"] | null;
             /** @description The roll version that was created from this import. */
             roll?: string | null;
-            /** @enum {string} */
-            state: "open" | "taken" | "discarded";
+            state: components["schemas"]["ImportStatus"];
         };
+        /** @enum {string} */
+        RollOrigin: "import" | "amendment";
         /** @description The published roll. */
         RollPublished: {
             /** @description The salted digest of the whole roll. `opening.json` will contain this digest. */
             digest: string;
             /** @description SHA-256 of the public list. */
             masked_digest?: string;
-            /** Format: date-time */
-            published_at: string;
+            published_at: components["schemas"]["DateTime"];
         };
         /** @description A summary of the units with voting rights in one stairwell. */
         RollStair: {
@@ -20667,8 +19804,7 @@ export interface components {
             link?: string;
             /** @description Masked names of the right holders. */
             names: string;
-            /** @enum {string} */
-            use: "residential" | "shop" | "parking" | "storage";
+            use: components["schemas"]["UnitUse"];
         };
         /** @description A version of the roll. */
         RollVersion: {
@@ -20678,8 +19814,7 @@ export interface components {
              */
             digest: string;
             id: string;
-            /** Format: date-time */
-            made_at: string;
+            made_at: components["schemas"]["DateTime"];
             /** @description The account that created this version. */
             made_by: string;
             /** @description SHA-256 of the public list (canonical JSON). */
@@ -20689,8 +19824,7 @@ export interface components {
              * @description Version number, from 1.
              */
             number: number;
-            /** @enum {string} */
-            origin: "import" | "amendment";
+            origin: components["schemas"]["RollOrigin"];
             /** Format: int64 */
             parking: number;
             /** @description Whether the area of parking spaces is counted. */
@@ -20749,8 +19883,7 @@ export interface components {
             corrected?: boolean;
             /** @description Whether the unit's area counts towards the voter's weight. */
             counts: boolean;
-            /** @enum {string} */
-            use: "residential" | "shop" | "parking" | "storage";
+            use: components["schemas"]["UnitUse"];
         };
         /** @description A saved replacement: imports read the cell text `word` as `meaning`. */
         RollWord: {
@@ -20829,6 +19962,8 @@ export interface components {
             /** @description The value that applies. */
             value: unknown;
         };
+        /** @enum {string} */
+        RuleBasis: "L" | "S" | "A";
         /** @description The rule set of a poll. */
         RuleSetNamed: {
             /** @description SHA-256 of `rules.toml`. */
@@ -20837,6 +19972,8 @@ export interface components {
             id: string;
             name: string;
         };
+        /** @enum {string} */
+        RulingKind: "stands" | "recount" | "annul" | "publish" | "finalize" | "cancel" | "order" | "revoke";
         /** @description Why you cannot confirm a ruling, or count with a colleague. */
         RulingObstacle: {
             /** @description The error code that the attempt would return. */
@@ -20848,20 +19985,18 @@ export interface components {
         RulingOption: {
             /** @description The positions of the items that can be annulled. */
             items: number[];
-            /** @enum {string} */
-            kind: "stands" | "recount" | "annul" | "publish" | "finalize" | "cancel" | "order" | "revoke";
+            kind: components["schemas"]["RulingKind"];
             /** @description Whether a recount must come first unless you state that the seals are broken. */
             needs_broken_seals: boolean;
             /** @description The numbers of the rulings that can be revoked. */
             rulings: number[];
         };
+        /** @enum {string} */
+        RulingState: "proposed" | "confirmed" | "revoked" | "withdrawn";
         /** @description A poll's rulings, and what you can do now. */
         Rulings: {
-            /**
-             * @description What must happen before the result can become final.
-             * @enum {string}
-             */
-            awaiting?: "ruling" | "recount";
+            /** @description What must happen before the result can become final. */
+            awaiting?: components["schemas"]["Awaited"];
             /** @description Whether a recount is running in which you may count. */
             can_count: boolean;
             /**
@@ -20886,11 +20021,8 @@ export interface components {
         /** @description A consultation that is under way. */
         RunningList: {
             id: string;
-            /**
-             * @description The list's `purpose`.
-             * @enum {string}
-             */
-            kind: "opinion" | "comments" | "petition" | "signed_vote";
+            /** @description The list's `purpose`. */
+            kind: components["schemas"]["ListPurpose"];
             /** @description A one-line summary of the response count and the deadline. */
             note: components["schemas"]["Words"];
             title: string;
@@ -20919,8 +20051,7 @@ export interface components {
             /** @description The poll's current stage number, out of `stages`. */
             stage: number;
             stages: number;
-            /** @enum {string} */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            state: components["schemas"]["Phase"];
             /** @description A short status label. */
             tag: components["schemas"]["Words"];
             /** @description The title, followed by the participating buildings if only part of the community votes. */
@@ -20975,6 +20106,8 @@ export interface components {
             /** @description The id of the newest version. It differs from `base` if owners were merged or separated. */
             version: string;
         };
+        /** @enum {string} */
+        SeatRemark: "sitting" | "recalled" | "sold_flat";
         /** @description The second factor. */
         SecondFactor: {
             /**
@@ -21026,11 +20159,8 @@ export interface components {
             is_confirmed_by_caller: boolean;
             /** @description The full names of the owners who are removed. */
             removed?: string[];
-            /**
-             * @description The change applies once this is `approved`.
-             * @enum {string}
-             */
-            state: "waiting" | "approved" | "declined";
+            /** @description The change applies once this is `approved`. */
+            state: components["schemas"]["LateOwnerState"];
         };
         /**
          * @description `approve` lets the new owner vote. `decline` raises an objection in their name.
@@ -21109,11 +20239,8 @@ export interface components {
              *     the server, from `yepiao serve` or `yepiao admin invite`.
              */
             needs_first_account: boolean;
-            /**
-             * Format: date-time
-             * @description The current time on the service's clock.
-             */
-            now: string;
+            /** @description The current time on the service's clock. */
+            now: components["schemas"]["DateTime"];
             /** @description The single-file pages that work offline. `yepiao pages` prints the same list. */
             offline_pages: components["schemas"]["OfflinePage"][];
             sms: components["schemas"]["SmsInfo"];
@@ -21159,7 +20286,7 @@ export interface components {
              * @description The limits that an operator has overridden. The others come from the service's
              *     configuration.
              */
-            own_limits: ("sms_per_day" | "sms_per_estate" | "estate_mib" | "database_mib")[];
+            own_limits: components["schemas"]["LimitName"][];
             /**
              * Format: int64
              * @description The space reserved for voting. Uploads that would use it are refused.
@@ -21190,12 +20317,13 @@ export interface components {
             access_token: string;
             /** @description The account's id. */
             account: string;
-            /**
-             * Format: date-time
-             * @description When the access token expires.
-             */
-            expires_at: string;
+            /** @description When the access token expires. */
+            expires_at: components["schemas"]["DateTime"];
         };
+        /** @enum {string} */
+        Sex: "male" | "female";
+        /** @enum {string} */
+        ShareBasis: "area" | "agreement";
         /** @description A trustee's decryption shares. */
         ShareGiven: {
             /** @description The part of the link after `#`. */
@@ -21212,8 +20340,7 @@ export interface components {
             limit?: number;
             /** Format: int64 */
             sent: number;
-            /** @enum {string} */
-            share: "voting_codes" | "warnings" | "notices" | "owner_codes" | "petitions" | "typed_codes" | "sign_in" | "operator";
+            share: components["schemas"]["SmsShare"];
         };
         /** @description The cost of a proposal or an offer. */
         SharedCost: {
@@ -21342,6 +20469,8 @@ export interface components {
          * @enum {string}
          */
         SignInEnd: "number_changed" | "roll_changed" | "signed_out";
+        /** @enum {string} */
+        SignInEvent: "password" | "code" | "known_browser" | "token" | "code_asked" | "wrong_password" | "wrong_code" | "revoked_token" | "locked" | "reset_link";
         /** @description A trustee's signature. */
         SignatureGiven: {
             /** @description The part of the link after `#`. */
@@ -21349,6 +20478,8 @@ export interface components {
             /** @description The output of `yepiao trustee sign`, byte for byte. */
             signature: string;
         };
+        /** @enum {string} */
+        SlipDeliveryState: "handed_over" | "sent" | "not_sent" | "waiting" | "void";
         /** @description A voter with the state of their slip. */
         SlipListed: {
             /** @description The address in `room`, split into its components. */
@@ -21368,9 +20499,8 @@ export interface components {
             /**
              * @description `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
              *     or `void` (and not replaced).
-             * @enum {string}
              */
-            state: "handed_over" | "sent" | "not_sent" | "waiting" | "void";
+            state: components["schemas"]["SlipDeliveryState"];
         };
         /** @description The voter's details, as printed on the slip. */
         SlipOf: {
@@ -21485,19 +20615,16 @@ export interface components {
             /**
              * Format: int64
              * @description The daily limit per community on notifications to phone numbers that were replaced by
-             *     imports or by corrections. It is 0 if the provider or the registered templates do not
-             *     support these notifications.
+             *     imports or by corrections. It is 0 if the provider cannot send them.
              */
             phone_change_notices: number;
             /** @description The sender's name, shown in 【】 at the start of each message. */
             signature: string;
             /** @description Whether the message with a slip's serial number includes a link to the page for entering it. */
             slip_has_link: boolean;
-            /** @description Whether owners are notified of decisions on claims, nominations and objections to a poll. */
-            tells_decisions: boolean;
-            /** @description Whether owners are notified of replies to issues and requests. */
-            tells_replies: boolean;
         };
+        /** @enum {string} */
+        SmsShare: "voting_codes" | "warnings" | "notices" | "owner_codes" | "petitions" | "typed_codes" | "sign_in" | "operator";
         /**
          * @description The kinds of one-time codes that are affected by an outage. Codes can still be requested, and
          *     are sent if the outage ends within ten minutes.
@@ -21524,15 +20651,11 @@ export interface components {
         SmsUnavailable: "no_provider" | "outage";
         /** @description Confirms that a verification code was sent by SMS. */
         StaffCodeSent: {
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /** @description The last four digits of the recipient's phone number. */
             phone_end: string;
-            /**
-             * Format: date-time
-             * @description The earliest time at which you can request another code.
-             */
-            resend_at: string;
+            /** @description The earliest time at which you can request another code. */
+            resend_at: components["schemas"]["DateTime"];
         };
         /** @description The question that you answer with yes. */
         StaffConfirmation: {
@@ -21572,9 +20695,8 @@ export interface components {
              *     - `namesake`: this person is not the nominee with the same name.
              *     - `allow_reset`, `allow_removal`: the chair may reset this person's password, or remove them,
              *       in the next 24 hours.
-             * @enum {string}
              */
-            kind: "reset" | "invitation" | "namesake" | "allow_reset" | "allow_removal";
+            kind: components["schemas"]["StaffQuestionKind"];
             /** @description The name under which the account acts in this poll. */
             name: string;
             /**
@@ -21583,28 +20705,24 @@ export interface components {
              */
             since?: string | null;
         };
+        /** @enum {string} */
+        StaffQuestionKind: "reset" | "invitation" | "namesake" | "allow_reset" | "allow_removal";
         /** @description The open questions about a poll's staff. */
         StaffQuestions: {
             questions: components["schemas"]["StaffQuestion"][];
         };
         /** @description A reminder for the voters of one stairwell (单元). */
         StairReminder: {
-            /**
-             * Format: date-time
-             * @description When the messages are sent.
-             */
-            at: string;
+            /** @description When the messages are sent. */
+            at: components["schemas"]["DateTime"];
             building: string;
             stair: string;
         };
         /** @description The ticks of one stairwell. */
         StairTicks: {
             building: string;
-            /**
-             * Format: date-time
-             * @description When its ticks were last entered.
-             */
-            entered_at?: string;
+            /** @description When its ticks were last entered. */
+            entered_at?: components["schemas"]["DateTime"];
             flats: components["schemas"]["VoterFlat"][];
             /** @description Whether the estimate is incomplete until its ticks are entered. */
             is_awaited: boolean;
@@ -21659,29 +20777,22 @@ export interface components {
             /** @description Whether the nominee works for the property company (是否在物业企业任职). */
             serves_property_company?: boolean | null;
         };
+        /** @enum {string} */
+        StepAction: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
         /** @description The result that a step would have. */
         StepPreview: {
             /** @description Present for the step `publish_result`. */
             disclosure?: components["schemas"]["ResultDisclosure"];
-            /**
-             * @description The kind of notice that is posted after the step.
-             * @enum {string}
-             */
-            kind: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
+            /** @description The kind of notice that is posted after the step. */
+            kind: components["schemas"]["NoticeKind"];
             /** @description The notice as it would be drafted after the step. */
             notice: components["schemas"]["Text"][];
             /** @description The poll's schedule after the step. */
             plan: components["schemas"]["PlanStage"][];
-            /**
-             * @description Present if the notice would be marked as entered on behalf of another organisation (代录).
-             * @enum {string}
-             */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
-            /**
-             * @description The poll's state after the step.
-             * @enum {string}
-             */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /** @description Present if the notice would be marked as entered on behalf of another organisation (代录). */
+            relayed_by?: components["schemas"]["Enterer"];
+            /** @description The poll's state after the step. */
+            state: components["schemas"]["Phase"];
             /**
              * @description The same warnings as in the timeline (`…/road`). For an announcement, warnings about its
              *     dates are included too.
@@ -21734,16 +20845,10 @@ export interface components {
              *     added.
              */
             code: string;
-            /**
-             * Format: date-time
-             * @description The deadline for fixing the problem.
-             */
-            due?: string;
-            /**
-             * @description The kind of notice that the warning is about.
-             * @enum {string}
-             */
-            notice?: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
+            /** @description The deadline for fixing the problem. */
+            due?: components["schemas"]["DateTime"];
+            /** @description The kind of notice that the warning is about. */
+            notice?: components["schemas"]["NoticeKind"];
             /**
              * @description Whether the deadline has passed. A notice is also overdue, even before `due`, once the poll
              *     has left the state in which it should have been posted.
@@ -21752,9 +20857,8 @@ export interface components {
             /**
              * @description The step that the warning applies to. Missing if the warning is about a general duty and
              *     applies to every step.
-             * @enum {string}
              */
-            step?: "publish_candidates" | "announce" | "freeze_voters" | "prepare_opening" | "file";
+            step?: components["schemas"]["WarnedStep"];
             /** @description A description of the problem. */
             words: components["schemas"]["Words"];
         };
@@ -21769,6 +20873,10 @@ export interface components {
              */
             unreadable?: string[];
         };
+        /** @enum {string} */
+        StoredMediaType: "image/jpeg" | "application/pdf";
+        /** @enum {string} */
+        StrikeCause: "withdrew" | "ineligible" | "died";
         /**
          * @description The candidates at one position in the stroke-count order. There are several if stroke count
          *     cannot decide their order.
@@ -21776,24 +20884,20 @@ export interface components {
         StrokeGroup: {
             /** @description The Chinese character that makes the order of these names uncertain. */
             character?: string;
-            /**
-             * @description Why the order of these candidates is undecided.
-             * @enum {string}
-             */
-            doubt?: "unknown_character" | "unknown_sequence" | "same_strokes" | "same_name";
+            /** @description Why the order of these candidates is undecided. */
+            doubt?: components["schemas"]["OrderDoubtKind"];
             /** @description The candidates in the proposed order. Names whose stroke count is unknown come last. */
             members: components["schemas"]["ToBePublished"][];
         };
         /** @description A candidate who was removed from the election after the announcement. */
         StruckShown: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /** @description Who decided to remove the candidate. For a withdrawal, this is the candidate. */
             authority: string;
             /** @description The candidate's zero-based position in the published order. */
             candidate: number;
             /** @description Why the candidate was removed: `withdrew`, `ineligible` or `died`. */
-            cause: string;
+            cause: components["schemas"]["StrikeCause"];
             /**
              * Format: int64
              * @description The index of the log entry that records the removal's digest. Missing until voting begins.
@@ -21810,18 +20914,14 @@ export interface components {
             /** @description The id of a subdistrict office's district. */
             district?: string;
             id: string;
-            /** @enum {string} */
-            kind: "street" | "district";
+            kind: components["schemas"]["OfficeKind"];
             name: string;
         };
         /** @description The result of one check. */
         SystemFinding: {
             advice?: components["schemas"]["Words"];
-            /**
-             * @description The severity. `note` means that there is no problem yet, or that the check could not be run.
-             * @enum {string}
-             */
-            level: "good" | "note" | "bad";
+            /** @description The severity. `note` means that there is no problem yet, or that the check could not be run. */
+            level: components["schemas"]["FindingLevel"];
             /** @description The result. Scripts can rely on the English text. */
             state: components["schemas"]["Words"];
             /** @description What was checked. Scripts can rely on the English text. */
@@ -21830,18 +20930,14 @@ export interface components {
             summary?: components["schemas"]["Words"];
             /** @description The subject as a heading for people. Its wording may change. */
             title?: components["schemas"]["Words"];
-            /**
-             * @description The topic of the check. More topics may be added later.
-             * @enum {string}
-             */
-            topic: "secrets" | "messages" | "real_names" | "site" | "proxy" | "certificate" | "disk" | "backup" | "database" | "audit_log" | "clock" | "holidays" | "alerts";
+            /** @description The topic of the check. More topics may be added later. */
+            topic: components["schemas"]["FindingTopic"];
         };
         /** @description The result of the checks that `yepiao doctor --online` makes. */
         SystemReport: {
             /** @description How to change settings and run commands on this installation. */
             administration?: components["schemas"]["Words"];
-            /** Format: date-time */
-            checked_at: string;
+            checked_at: components["schemas"]["DateTime"];
             findings: components["schemas"]["SystemFinding"][];
             /** @description The program's version, followed by its commit in parentheses if that is known. */
             version: string;
@@ -21866,20 +20962,15 @@ export interface components {
              */
             still_named: components["schemas"]["Annex"][];
         };
+        /** @enum {string} */
+        TakeDownGround: "personal_data" | "abuse" | "other";
         /** @description A notice that a text was taken down (撤下) or replaced. Supervisors can read the original. */
         TakeDownMark: {
-            /** Format: date-time */
-            at: string;
-            /**
-             * @description The role that took the text down, or `staff` if the role was not recorded.
-             * @enum {string}
-             */
-            by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
-            /**
-             * @description The reason for the take-down, if one was given.
-             * @enum {string}
-             */
-            ground?: "personal_data" | "abuse" | "other";
+            at: components["schemas"]["DateTime"];
+            /** @description The role that took the text down, or `staff` if the role was not recorded. */
+            by: components["schemas"]["Enterer"];
+            /** @description The reason for the take-down, if one was given. */
+            ground?: components["schemas"]["TakeDownGround"];
             /** @description The take-down's id. */
             id: string;
             /** @description The last time that a take-down of this text was undone. */
@@ -21887,30 +20978,29 @@ export interface components {
             /**
              * @description `files`: only the attachments. `text`: the text and the attachments. `everything`: also a
              *     consultation's title and questions. `replaced`: the text was replaced with a new one.
-             * @enum {string}
              */
-            scope: "files" | "text" | "everything" | "replaced";
+            scope: components["schemas"]["TakeDownScope"];
             /**
-             * Format: date-time
              * @description When `chair` and `member` lose the right to undo the take-down. Missing if they are not in
              *     `undoable_by`.
              */
-            staff_undo_until?: string;
+            staff_undo_until?: components["schemas"]["DateTime"];
             /**
              * @description The roles that can currently undo the take-down. A supervisor or operator who is also the
              *     chair or a member is treated as the chair or a member.
              */
-            undoable_by: ("chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member")[];
+            undoable_by: components["schemas"]["Enterer"][];
             /** @description Whether it was undone, so that the text is public again. */
             undone: boolean;
         };
+        /** @enum {string} */
+        TakeDownScope: "files" | "text" | "everything" | "replaced";
+        /** @enum {string} */
+        TakeDownSubject: "entry" | "list" | "comment" | "petition" | "issue";
         /** @description Somebody who has read a copy. */
         TakenDownReader: {
-            /**
-             * Format: date-time
-             * @description When they last read it.
-             */
-            at: string;
+            /** @description When they last read it. */
+            at: components["schemas"]["DateTime"];
             name: string;
         };
         /** @description A text as it was before it was taken down. */
@@ -21938,14 +21028,14 @@ export interface components {
             is_new_version: boolean;
             /** @description The newest version of the roll. */
             version: components["schemas"]["RollVersion"];
-            /** @description The units that keep their registered owners despite the file. Missing if there are none. */
+            /** @description The units for which part of the file was ignored. Missing if there are none. */
             warnings?: components["schemas"]["ImportWarning"][];
         };
         /** @description Options for saving an import as a new version of the roll. */
         Taking: {
             /**
-             * @description Whether owners that staff corrected directly stay if the file repeats the former ones. This
-             *     is recommended. By default, the file overwrites them.
+             * @deprecated
+             * @description Has no effect.
              */
             keep_corrections?: boolean | null;
             /**
@@ -21956,10 +21046,11 @@ export interface components {
             keep_others: boolean;
             /**
              * @description The maximum number of units that the import may remove. Send the number from its list of
-             *     changes. The default is ten, but at most half of all units. If more would be removed, the
-             *     request is refused and the problem's `errors` list them.
+             *     changes. If more would be removed, the request is refused and the problem's `errors` list
+             *     them.
+             * @default 0
              */
-            most_removed?: number | null;
+            most_removed: number;
             /**
              * @description The id of the newest roll version. It is required if the roll changed after the upload. By
              *     sending it, the caller confirms that the changes made since the import's `base` version may
@@ -21967,13 +21058,18 @@ export interface components {
              */
             over?: string | null;
             /**
+             * @description The units for which the file applies despite the warning `correction_kept`. Copy each `unit`
+             *     from the `warnings` in the import's list of changes.
+             */
+            overwrite?: components["schemas"]["Unit"][];
+            /**
              * @description Whether the area of parking spaces is counted. Defaults to the setting in the community's
              *     rule set.
              */
             parking_as_area?: boolean | null;
             /**
-             * @description Whether to refuse secret ballots in the name of an owner whose death was confirmed, so that
-             *     the heirs must register first. By default, staff are only warned.
+             * @deprecated
+             * @description Has no effect.
              */
             require_heirs?: boolean | null;
         };
@@ -21985,22 +21081,19 @@ export interface components {
              */
             count: number;
             /**
-             * Format: date-time
              * @description For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering
              *     them. Missing for other kinds.
              */
-            due?: string;
-            /**
-             * @description The kind of task. More kinds may be added later.
-             * @enum {string}
-             */
-            kind: "chair_missing" | "member_missing" | "roll_missing" | "imports" | "claims" | "issues_new" | "issues_open" | "issues_overdue" | "members_in_doubt" | "term_proposals" | "many_looks" | "accounts_outlived" | "list_comments" | "lists_to_close" | "poll_missing" | "next_step" | "objections" | "nominations" | "opening_blocked" | "notices_to_write" | "notice_drafts" | "notices_to_post" | "deliveries" | "voter_requests" | "door_wishes" | "envelopes" | "paper_count" | "paper_seal" | "failed_messages" | "sms_out" | "sms_signature" | "restored" | "log_waits" | "erasures" | "erasure_held" | "run_off";
-            /**
-             * Format: date-time
-             * @description When the oldest pending item was created.
-             */
-            oldest?: string;
+            due?: components["schemas"]["DateTime"];
+            /** @description The kind of task. More kinds may be added later. */
+            kind: components["schemas"]["BacklogKind"];
+            /** @description When the oldest pending item was created. */
+            oldest?: components["schemas"]["DateTime"];
         };
+        /** @enum {string} */
+        TaskArea: "poll" | "list" | "term" | "meeting" | "board" | "issue" | "petition" | "roll" | "estate";
+        /** @enum {string} */
+        TaskUrgency: "blocking" | "overdue" | "soon" | "normal" | "optional";
         /** @description A poll's team. */
         Team: {
             /** @description The chair and the two colleagues, or an empty list if no team has been appointed. */
@@ -22008,8 +21101,7 @@ export interface components {
         };
         /** @description A one-time link that gives a colleague all their roles. It is shown only once. */
         TeamInvitation: {
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             link: string;
             /** Format: int64 */
             place: number;
@@ -22029,11 +21121,11 @@ export interface components {
              * @description The member's number. The chair has number 1.
              */
             place: number;
-            /** @enum {string} */
-            side: "office" | "owners";
-            /** @enum {string} */
-            state: "invited" | "joined" | "left";
+            side: components["schemas"]["TeamSide"];
+            state: components["schemas"]["MemberState"];
         };
+        /** @enum {string} */
+        TeamSide: "office" | "owners";
         /** @description The term of a committee (一届业主委员会). */
         Term: {
             /** @description Present and true if the term has ended because its election was annulled. */
@@ -22091,8 +21183,7 @@ export interface components {
             citation: components["schemas"]["Citation"];
             /** Format: date */
             due: string;
-            /** @enum {string} */
-            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
+            duty: components["schemas"]["Duty"];
             /**
              * @description The id of the event that caused the duty. Such a duty stays in the list until the committee
              *     marks it as done.
@@ -22106,8 +21197,7 @@ export interface components {
             /** Format: date */
             day: string;
             id: string;
-            /** @enum {string} */
-            kind: "resigned" | "sold_flat" | "incapacity" | "recalled" | "stepped_in" | "elected";
+            kind: components["schemas"]["TermEventKind"];
             /** @description The member's id. */
             member: string;
             /** @description The id of the board entry that announced the change. */
@@ -22115,10 +21205,11 @@ export interface components {
             /** @description The id of the poll that decided the change. */
             poll?: string;
         };
+        /** @enum {string} */
+        TermEventKind: "resigned" | "sold_flat" | "incapacity" | "recalled" | "stepped_in" | "elected";
         /** @description A single-use invitation link. It cannot be shown again. */
         TermInvitation: {
-            /** Format: date-time */
-            expires_at: string;
+            expires_at: components["schemas"]["DateTime"];
             /** @description Send the link privately, so that only the invited person can read it. */
             link: string;
         };
@@ -22134,8 +21225,7 @@ export interface components {
             /** @description Whether the member has an unused invitation link. */
             invited: boolean;
             name: string;
-            /** @enum {string} */
-            office: "director" | "deputy" | "member";
+            office: components["schemas"]["CommitteeOffice"];
             /** @description The URL of the photo that was published for the election. */
             photo?: string;
             /**
@@ -22143,8 +21233,7 @@ export interface components {
              * @description The day on which the member took the seat. Missing for current and former alternates.
              */
             seated_on?: string;
-            /** @enum {string} */
-            standing: "sitting" | "alternate" | "left";
+            standing: components["schemas"]["MemberStanding"];
             /**
              * @description The member's flat. Missing if the member was not found on the roll; the service then cannot
              *     detect a sale of the flat.
@@ -22157,9 +21246,7 @@ export interface components {
              *     omitted, the linked account stays the same.
              */
             account?: string | null;
-            in_doubt?: components["schemas"]["IgnoredField"];
             name: string;
-            seated_on?: components["schemas"]["IgnoredField"];
             unit?: components["schemas"]["Unit"] | null;
         };
         /** @description The current term's vacancies, running polls and open legal duties. */
@@ -22218,8 +21305,7 @@ export interface components {
              */
             bound: string[];
             id: string;
-            /** @enum {string} */
-            purpose: "recall" | "by_election" | "renewal";
+            purpose: components["schemas"]["PollPurpose"];
             /** @description The ids of the members whom the poll proposes to recall. */
             recalled: string[];
             /**
@@ -22258,9 +21344,8 @@ export interface components {
              * @description The role that must approve the change. `chair` means the operator or a chair who is not a
              *     caretaker. `supervisor` means a supervisor, or the operator if there is no supervisor other
              *     than the author.
-             * @enum {string}
              */
-            waits_for: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
+            waits_for: components["schemas"]["Role"];
         };
         /** @description The changes to the current committee that are awaiting approval. */
         TermProposals: {
@@ -22269,13 +21354,10 @@ export interface components {
         };
         /** @description The dates and offices of a term. */
         TermUpdate: {
-            annulled?: components["schemas"]["IgnoredField"];
-            below_minimum?: components["schemas"]["IgnoredField"];
             /** @description The ids of the members who are deputy directors (副主任). */
             deputies?: string[];
             /** @description The id of the member who is the committee director (主任). */
             director?: string | null;
-            election_warning?: components["schemas"]["IgnoredField"];
             /** Format: date */
             ends_on: string;
             /**
@@ -22284,7 +21366,6 @@ export interface components {
              *     service.
              */
             starts_on: string;
-            unconfirmed?: components["schemas"]["IgnoredField"];
         };
         /** @description The recipient of a test message. */
         TestMessageInput: {
@@ -22303,9 +21384,8 @@ export interface components {
              * @description Which part this is: `title`, `salutation`, `legal_basis`, `matter`, `time_window`,
              *     `place_and_way`, `counting_rules`, `effect_of_silence`, `objections`, `annexes`, `signature`
              *     or `date`.
-             * @example matter
              */
-            part: string;
+            part: components["schemas"]["NoticePartName"];
             text: string;
         };
         /** @description The text that undoing a take-down would restore. */
@@ -22325,21 +21405,19 @@ export interface components {
         };
         /** @description The ticks of all stairwells that the caller may see. */
         TickList: {
-            /**
-             * @description Ticks can be changed only at the stage `entering`.
-             * @enum {string}
-             */
-            stage: "no_boxes" | "before_voting" | "entering" | "boxes_opened" | "boxes_emptied";
+            /** @description Ticks can be changed only at the stage `entering`. */
+            stage: components["schemas"]["TickStage"];
             stairs: components["schemas"]["StairTicks"][];
         };
+        /** @enum {string} */
+        TickStage: "no_boxes" | "before_voting" | "entering" | "boxes_opened" | "boxes_emptied";
         /**
          * @description A random draw between tied candidates. To verify it, run
          *     `printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum` for each entrant, with seed and entrant
          *     exactly as given here, and sort the hashes in ascending order.
          */
         TieLot: {
-            /** Format: date-time */
-            announced_at: string;
+            announced_at: components["schemas"]["DateTime"];
             /**
              * Format: int64
              * @description The index of the `notice` log entry that contains the SHA-256 of `announcement`.
@@ -22352,13 +21430,9 @@ export interface components {
             /** @description The entrants in the drawn order; missing until the seed is entered. */
             order?: string[];
             seed?: string;
-            /**
-             * Format: date-time
-             * @description The earliest time at which the seed can be known.
-             */
-            seed_from: string;
-            /** Format: date-time */
-            seeded_at?: string;
+            /** @description The earliest time at which the seed can be known. */
+            seed_from: components["schemas"]["DateTime"];
+            seeded_at?: components["schemas"]["DateTime"];
             /**
              * Format: int64
              * @description The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of
@@ -22379,6 +21453,8 @@ export interface components {
             /** @description Candidates who get seats. */
             seats: string[];
         };
+        /** @enum {string} */
+        TimerAction: "open" | "close" | "final";
         /** @description A candidate in the proposed list. */
         ToBePublished: {
             building: string;
@@ -22391,6 +21467,8 @@ export interface components {
             /** @description The nomination's number. */
             number: string;
         };
+        /** @enum {string} */
+        TokenScope: "roll" | "events";
         /** @description The turnout of a poll. */
         TookPart: {
             /** @description Electronic votes that voters cast with the help of another person. */
@@ -22447,21 +21525,15 @@ export interface components {
              * @description The trustee's number, starting at 1.
              */
             place: number;
-            /**
-             * Format: date-time
-             * @description When the trustee submitted the shares of both sums.
-             */
-            shared_at?: string;
+            /** @description When the trustee submitted the shares of both sums. */
+            shared_at?: components["schemas"]["DateTime"];
             /**
              * @description The exact text of the signed statement. It saves the other trustees from loading and
              *     checking the record again.
              */
             signature?: string;
-            /**
-             * Format: date-time
-             * @description When the trustee signed the statement.
-             */
-            signed_at?: string;
+            /** @description When the trustee signed the statement. */
+            signed_at?: components["schemas"]["DateTime"];
         };
         /** @description A trustee. */
         TrusteeSeat: {
@@ -22541,17 +21613,13 @@ export interface components {
          *     present only while boxes may hold unrecorded votes, and never affects the count.
          */
         TurnoutEstimate: {
-            /**
-             * Format: date-time
-             * @description When the least recently updated stairwell was entered.
-             */
-            as_of?: string;
+            /** @description When the least recently updated stairwell was entered. */
+            as_of?: components["schemas"]["DateTime"];
             /**
              * @description `complete` if every stairwell's ticks were entered, `partial` if `took_part` is a lower
              *     bound, and `unknown` if so much is missing that it should not be shown as the turnout.
-             * @enum {string}
              */
-            coverage: "unknown" | "partial" | "complete";
+            coverage: components["schemas"]["Coverage"];
             /** @description The number of stairwells whose ticks have yet to be entered. */
             stairs_awaited: number;
             /** @description The number of voters in `took_part` who only have a tick. */
@@ -22579,8 +21647,7 @@ export interface components {
         };
         /** @description The correction of a unit. Fields that are omitted stay as they are. */
         UnitCorrection: {
-            /** @description The source of the area: `register`, `survey` or `contract`. */
-            area_basis?: string | null;
+            area_basis?: components["schemas"]["AreaBasis"] | null;
             /**
              * Format: int64
              * @description The area in 0.01 m².
@@ -22599,28 +21666,23 @@ export interface components {
              * @example 不动产权证书上是 89.56 平方米
              */
             reason: string;
-            /** @description The unit's use: `residential`, `shop`, `parking` or `storage`. */
-            use?: string | null;
+            use?: components["schemas"]["UnitUse"] | null;
         };
         /** @description A right holder. */
         UnitOwner: {
             guardian?: string | null;
             /** @description Whether the owner has died. */
             is_deceased?: boolean;
-            /**
-             * @description The kind of ID number. Missing if there is no ID number.
-             * @enum {string}
-             */
-            kind?: "person" | "organisation";
+            /** @description The kind of ID number. Missing if there is no ID number. */
+            kind?: components["schemas"]["IdentityKind"];
             /** @description The last four characters of the ID number. Missing if the caller is a canvasser. */
             last_four?: string | null;
             name: string;
             /**
-             * Format: date-time
              * @description When staff last added or changed the SMS number. Missing if the number came from the first
              *     roll, or if the caller is a canvasser.
              */
-            phone_changed_at?: string;
+            phone_changed_at?: components["schemas"]["DateTime"];
             /** @description Phone numbers, with the preferred one first. Empty if the caller is a canvasser. */
             phones: string[];
         };
@@ -22636,19 +21698,19 @@ export interface components {
             area_centi_m2: number;
             /** @description The masked names of the unit's right holders. */
             name: string;
-            /** @enum {string} */
-            use: "residential" | "shop" | "parking" | "storage";
+            use: components["schemas"]["UnitUse"];
         };
+        /** @enum {string} */
+        UnitUse: "residential" | "shop" | "parking" | "storage";
         /** @description The ticked voters for whom no envelope has been recorded. */
         UnmatchedTicks: {
             /** @description One flat for each voter. */
             flats: components["schemas"]["VoterFlat"][];
-            /**
-             * @description The list is complete at the stage `boxes_emptied`.
-             * @enum {string}
-             */
-            stage: "no_boxes" | "before_voting" | "entering" | "boxes_opened" | "boxes_emptied";
+            /** @description The list is complete at the stage `boxes_emptied`. */
+            stage: components["schemas"]["TickStage"];
         };
+        /** @enum {string} */
+        UnsupportedPlace: "guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan";
         /**
          * @description A scheduled erasure, either of one poll's personal data or of several items that have the same
          *     `kind`.
@@ -22656,16 +21718,10 @@ export interface components {
         UpcomingErasure: {
             /** Format: int64 */
             count: number;
-            /**
-             * Format: date-time
-             * @description When the first item will be erased.
-             */
-            due: string;
-            /**
-             * @description The kind of data to erase. `roll` means the older versions of the roll.
-             * @enum {string}
-             */
-            kind: "poll" | "list" | "roll" | "import" | "claim" | "issue";
+            /** @description When the first item will be erased. */
+            due: components["schemas"]["DateTime"];
+            /** @description The kind of data to erase. `roll` means the older versions of the roll. */
+            kind: components["schemas"]["ErasureKind"];
             /**
              * @description Present, and true, if the lists are petitions. Only supervisors who are not on the committee
              *     get such an entry.
@@ -22701,16 +21757,13 @@ export interface components {
              *     overrides.
              */
             changes: components["schemas"]["Variant"][];
-            effective?: components["schemas"]["IgnoredField"];
         };
         /** @description A visit to a household. */
         Visit: {
-            /** Format: date-time */
-            at: string;
+            at: components["schemas"]["DateTime"];
             /** @description The account of the person who made the visit. */
             by: string;
-            /** Format: date-time */
-            come_back_at?: string;
+            come_back_at?: components["schemas"]["DateTime"];
             /**
              * @description Whether this visit contradicts the recorded delivery, because it reports a second handover
              *     or a later refusal.
@@ -22765,11 +21818,8 @@ export interface components {
         };
         /** @description The status of a flat's owner in a poll. */
         VoterInPoll: {
-            /**
-             * @description Who generates the credentials and prints the slips.
-             * @enum {string}
-             */
-            made_by: "authority" | "service";
+            /** @description Who generates the credentials and prints the slips. */
+            made_by: components["schemas"]["CredentialMaker"];
             /** @description Whether the poll is on paper only, so that its slips are never printed. */
             paper_only?: boolean;
             /** @description The voter's paper ballots, oldest first. Missing unless the caller is a teller of the poll. */
@@ -22781,20 +21831,14 @@ export interface components {
              *     is a canvasser who is not assigned to the slip's building.
              */
             slip?: components["schemas"]["SlipListed"];
-            /**
-             * @description The poll's state.
-             * @enum {string}
-             */
-            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /** @description The poll's state. */
+            state: components["schemas"]["Phase"];
             title: string;
         };
         /** @description A voter's reminder. */
         VoterReminder: {
-            /**
-             * Format: date-time
-             * @description When the reminder will be sent.
-             */
-            at: string;
+            /** @description When the reminder will be sent. */
+            at: components["schemas"]["DateTime"];
         };
         /**
          * @description A paper ballot or a new slip.
@@ -22821,10 +21865,8 @@ export interface components {
              *     the list was frozen. This figure is public.
              */
             changed_phones: number;
-            /** Format: date-time */
-            frozen_at: string;
-            /** @enum {string} */
-            made_by: "authority" | "service";
+            frozen_at: components["schemas"]["DateTime"];
+            made_by: components["schemas"]["CredentialMaker"];
             /** @description The id of the roll's version. */
             roll_version: string;
             /** Format: int64 */
@@ -22847,11 +21889,10 @@ export interface components {
             entitled: components["schemas"]["Counted"];
             estimate?: components["schemas"]["TurnoutEstimate"];
             /**
-             * Format: date-time
              * @description The latest time to which voting can be extended. Missing if extensions are not allowed or
              *     voting has already been extended.
              */
-            extend_until?: string;
+            extend_until?: components["schemas"]["DateTime"];
             /** @description The minimum turnout for a valid vote: two thirds of the people and two thirds of the area. */
             needed: components["schemas"]["Counted"];
             took_part: components["schemas"]["Counted"];
@@ -22879,6 +21920,8 @@ export interface components {
              */
             serial?: string | null;
         };
+        /** @enum {string} */
+        WarnedStep: "publish_candidates" | "announce" | "freeze_voters" | "prepare_opening" | "file";
         /** @description A warning about something that is allowed but should be checked before printing. */
         WarningShown: {
             /** @description The kind of warning: `unreachable`, `fewer_than_seats` or `no_choice`. */
@@ -22891,13 +21934,9 @@ export interface components {
             attempts: number;
             /** @description Why the last attempt failed, such as `HTTP 503`. */
             cause: string;
-            /**
-             * Format: date-time
-             * @description Missing if the receiver has stopped the webhook by answering 410.
-             */
-            retry_at?: string;
-            /** Format: date-time */
-            since: string;
+            /** @description Missing if the receiver has stopped the webhook by answering 410. */
+            retry_at?: components["schemas"]["DateTime"];
+            since: components["schemas"]["DateTime"];
         };
         /** @description A number of people and the total area that they own. */
         Weights: {
@@ -22921,17 +21960,6 @@ export interface components {
              * @default 0
              */
             table: number;
-        };
-        /** @description Name and unit of somebody who requests another code. */
-        WhoAsksAgain: {
-            /** @description The `challenge` returned with the first code. */
-            challenge: string;
-            /**
-             * @description The name as written on the roll.
-             * @example 王小明
-             */
-            name: string;
-            unit: components["schemas"]["Unit"];
         };
         /** @description Name and unit of somebody who wants to nominate themselves. */
         WhoNominates: {
@@ -22966,10 +21994,6 @@ export interface components {
         /** @description A human-readable text in Chinese and English. */
         Words: {
             en: string;
-            /** @description Present in the `lines` of a result's disclosure, and nowhere else. */
-            level?: components["schemas"]["RemarkLevel"];
-            /** @description Present with `level`. It marks a fact to show beside the figures, not just in a full report. */
-            with_figures?: boolean;
             zh: string;
         };
         /** @description The pending tasks of the caller. */
@@ -23274,8 +22298,7 @@ export interface operations {
                         /** @description The items, in a fixed order. */
                         items: {
                             address: string;
-                            /** Format: date-time */
-                            created_at: string;
+                            created_at: components["schemas"]["DateTime"];
                             /**
                              * Format: date
                              * @description The day on which the preparatory group was formed.
@@ -23291,16 +22314,10 @@ export interface operations {
                             rules: string;
                             /** @description IANA name of the time zone. */
                             time_zone: string;
-                            /**
-                             * @description The community's place, if Yepiao has no rule set for it.
-                             * @enum {string}
-                             */
-                            unsupported_place?: "guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan";
-                            /**
-                             * Format: date-time
-                             * @description When the rehearsal will be deleted.
-                             */
-                            wipe_at?: string;
+                            /** @description The community's place, if Yepiao has no rule set for it. */
+                            unsupported_place?: components["schemas"]["UnsupportedPlace"];
+                            /** @description When the rehearsal will be deleted. */
+                            wipe_at?: components["schemas"]["DateTime"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -23589,8 +22606,7 @@ export interface operations {
                             action: string;
                             /** @description The parts of `room`. */
                             address?: components["schemas"]["Address"];
-                            /** Format: date-time */
-                            at: string;
+                            at: components["schemas"]["DateTime"];
                             /** @description Details without personal data. */
                             details: Record<string, never>;
                             /** @description SHA-256 of this entry. */
@@ -23676,30 +22692,21 @@ export interface operations {
                             digest: string;
                             /** @description The entry's id. Missing for a poll's notice. */
                             id?: string;
-                            /** @enum {string} */
-                            kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
-                            /**
-                             * @description Who wrote the entry. Missing for a poll's notice.
-                             * @enum {string}
-                             */
-                            origin?: "typed" | "meeting" | "term" | "result" | "setting";
+                            kind: components["schemas"]["BoardEntryKind"];
+                            /** @description Who wrote the entry. Missing for a poll's notice. */
+                            origin?: components["schemas"]["BoardOrigin"];
                             /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
                             poll?: string;
                             /** @description Whether this item announces or corrects a poll's result. */
                             poll_result: boolean;
                             /** @description For a poll's notice, the poll's title. Present with `poll`. */
                             poll_title?: string;
-                            /** Format: date-time */
-                            posted_at: string;
-                            /**
-                             * @description The role of the person who entered the item on behalf of another body (代录).
-                             * @enum {string}
-                             */
-                            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+                            posted_at: components["schemas"]["DateTime"];
+                            /** @description The role of the person who entered the item on behalf of another body (代录). */
+                            relayed_by?: components["schemas"]["Enterer"];
                             /** @description The signing body. Present only for a manually written entry that has `relayed_by`. */
                             signer?: string;
-                            /** @enum {string} */
-                            state: "posted" | "files_taken_down" | "taken_down";
+                            state: components["schemas"]["BoardEntryState"];
                             /** @description The title. Empty if the entry was taken down, unless the service generated it. */
                             title: string;
                             /** @description Whether this is a manually written entry that resembles the result of a vote. */
@@ -23911,47 +22918,6 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    notices_take_entry_down: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The entry's id. */
-                entry: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["BoardTakeDown"];
-            };
-        };
-        responses: {
-            /** @description The entry after the take-down */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["BoardEntry"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
     voting_confirm_owner: {
         parameters: {
             query?: never;
@@ -24125,12 +23091,9 @@ export interface operations {
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
-                            /** @enum {string} */
-                            basis: "certificate" | "contract" | "judgment" | "inheritance" | "construction" | "handover";
-                            /** Format: date-time */
-                            created_at: string;
-                            /** Format: date-time */
-                            decided_at?: string;
+                            basis: components["schemas"]["ClaimBasis"];
+                            created_at: components["schemas"]["DateTime"];
+                            decided_at?: components["schemas"]["DateTime"];
                             /**
                              * Format: date
                              * @description The deadline for the staff's reply. Present only for a pending phone number change.
@@ -24141,15 +23104,11 @@ export interface operations {
                             is_phone_change: boolean;
                             /** @description The reference number that was given to the claimant. */
                             number: string;
-                            /**
-                             * @description The reason for a rejection.
-                             * @enum {string}
-                             */
-                            reason?: "not_proven" | "unreadable" | "other_holder" | "unit_unknown" | "repeated" | "nothing_to_change";
+                            /** @description The reason for a rejection. */
+                            reason?: components["schemas"]["ClaimRejectionReason"];
                             /** @description The version of the roll that contains the confirmed claim. */
                             roll?: string;
-                            /** @enum {string} */
-                            state: "open" | "confirmed" | "rejected" | "withdrawn";
+                            state: components["schemas"]["ClaimStatus"];
                             unit: components["schemas"]["Unit"];
                             /**
                              * Format: int64
@@ -24753,17 +23712,14 @@ export interface operations {
                         /** @description The items, in a fixed order. */
                         items: {
                             buildings: string[];
-                            /** Format: date-time */
-                            expires_at: string;
+                            expires_at: components["schemas"]["DateTime"];
                             id: string;
                             /** @description The account that created the invitation. Missing if it was created on the command line. */
                             invited_by?: string | null;
                             /** @description The name of the invited person, if given. */
                             name?: string;
-                            /** @enum {string} */
-                            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "property_company" | "operator";
-                            /** @enum {string} */
-                            state: "open" | "used" | "withdrawn" | "expired";
+                            role: components["schemas"]["InvitedRole"];
+                            state: components["schemas"]["InvitationState"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -24892,7 +23848,10 @@ export interface operations {
             query?: {
                 /** @description The id of a consultation. If given, only the objections to that consultation are returned. */
                 list?: string;
-                /** @description `true` lists only closed issues, `false` only the others. */
+                /**
+                 * @description `true` lists only closed issues. `false` lists the others, and for staff also those with a
+                 *     reply that awaits approval.
+                 */
                 closed?: boolean;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -24953,6 +23912,45 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    issues_approve_issue_reply: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReplyApproval"];
+            };
+        };
+        responses: {
+            /** @description The reply no longer awaits approval */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -25132,7 +24130,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Published */
+            /** @description Stored */
             200: {
                 headers: {
                     ETag?: string;
@@ -25149,36 +24147,6 @@ export interface operations {
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    issues_take_down_issue_reply: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The issue's number. */
-                issue: number;
-                /** @description The reply's position among the issue's replies, from 1. */
-                reply: number;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description Taken down */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -26042,9 +25010,8 @@ export interface operations {
                             /**
                              * @description `called`: the agenda is posted; `held`: the minutes are entered; `posted`: the resolutions
                              *     are posted.
-                             * @enum {string}
                              */
-                            state: "draft" | "called" | "held" | "posted" | "cancelled";
+                            state: components["schemas"]["MeetingState"];
                             /**
                              * @description The start time, in the community's time zone.
                              * @example 19:00
@@ -26606,18 +25573,13 @@ export interface operations {
                         /** @description The items, in the requested order. */
                         items: {
                             /**
-                             * Format: date-time
                              * @description When the message reached this state. If the state is `waiting`, this is the earliest time of
                              *     the next attempt.
                              */
-                            at: string;
-                            /**
-                             * @description Why sending failed.
-                             * @enum {string}
-                             */
-                            because?: "refused" | "undeliverable" | "attempts" | "expired";
-                            /** Format: date-time */
-                            created_at: string;
+                            at: components["schemas"]["DateTime"];
+                            /** @description Why sending failed. */
+                            because?: components["schemas"]["MessageFailure"];
+                            created_at: components["schemas"]["DateTime"];
                             /**
                              * Format: int64
                              * @description The number of failed attempts so far. It is meaningful only while the message is waiting or
@@ -26630,14 +25592,10 @@ export interface operations {
                             /**
                              * @description The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by
                              *     the carrier, `delivered` to the phone, or `failed`.
-                             * @enum {string}
                              */
-                            state: "waiting" | "sending" | "accepted" | "delivered" | "failed";
-                            /**
-                             * @description The message's template, which shows what the message is about.
-                             * @enum {string}
-                             */
-                            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered" | "issue_answered" | "request_answered" | "phone_changed";
+                            state: components["schemas"]["MessageStatus"];
+                            /** @description The message's template, which shows what the message is about. */
+                            template: components["schemas"]["MessageTopic"];
                         }[];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
@@ -26930,11 +25888,8 @@ export interface operations {
                              *     until the poll is cancelled.
                              */
                             never_began?: boolean;
-                            /**
-                             * @description The poll's state.
-                             * @enum {string}
-                             */
-                            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+                            /** @description The poll's state. */
+                            state: components["schemas"]["Phase"];
                             /** @description The title, followed by the poll's scope if it covers only part of the community. */
                             title: string;
                         }[];
@@ -27405,6 +26360,7 @@ export interface operations {
              *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
              *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
              *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+             *     - [`namesakes_unanswered`](/problems/namesakes_unanswered): Some owners have the same name and may be one person counted twice. Check them under Namesakes on the roll first. List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, and then use the newest version of the roll.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
              *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
              *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes. Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.
@@ -27680,13 +26636,7 @@ export interface operations {
     };
     polls_begin_again: {
         parameters: {
-            query?: {
-                /**
-                 * @description Whether to append a number to the title if owners have already seen it, so that they do not
-                 *     think the cancellation notice applies to the new poll.
-                 */
-                new_title?: boolean;
-            };
+            query?: never;
             header?: {
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -27910,129 +26860,6 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Poll"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    voting_confirm_check: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["CheckSerial"];
-            };
-        };
-        responses: {
-            /** @description The owner on the roll */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["OwnerToCheck"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    voting_decline_check: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["CheckSerial"];
-            };
-        };
-        responses: {
-            /** @description The owner on the roll */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["OwnerToCheck"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    voting_look_up_check: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["CheckSerial"];
-            };
-        };
-        responses: {
-            /** @description The owner on the roll */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["OwnerToCheck"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -28636,7 +27463,10 @@ export interface operations {
     filing_write_minutes: {
         parameters: {
             query?: never;
-            header?: never;
+            header: {
+                /** @description The filing's `minutes_version`, in quotes */
+                "If-Match": string;
+            };
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -28662,9 +27492,11 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
+            428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -28810,8 +27642,7 @@ export interface operations {
                             /** @description The folder that holds the authorisation's scans, at `…/documents/{folder}`. */
                             folder: string;
                             id: string;
-                            /** @enum {string} */
-                            kind: "proxy" | "guardian" | "help";
+                            kind: components["schemas"]["MandateKind"];
                             /** @description The name of the agent, or the names of the witnesses. */
                             names: string;
                             /**
@@ -28820,11 +27651,9 @@ export interface operations {
                              */
                             number: number;
                             owner: string;
-                            /** Format: date-time */
-                            recorded_at: string;
+                            recorded_at: components["schemas"]["DateTime"];
                             room: string;
-                            /** @enum {string} */
-                            state: "scan_missing" | "in_force" | "expired" | "used" | "withdrawn";
+                            state: components["schemas"]["MandateState"];
                         }[];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
@@ -29055,8 +27884,7 @@ export interface operations {
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
-                            /** Format: date-time */
-                            created_at: string;
+                            created_at: components["schemas"]["DateTime"];
                             id: string;
                             /**
                              * @description The nominee's name. Present only in lists requested with `names=true`, and only until the
@@ -29065,17 +27893,14 @@ export interface operations {
                             name?: string;
                             /** @description The reference number that was given to the nominee. */
                             number: string;
-                            /** @enum {string} */
-                            origin: "self_nominated" | "owners" | "body";
+                            origin: components["schemas"]["NominationOrigin"];
                             /**
                              * @description Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
                              *     nominee or recommended them. Present only in the list of nominations, and only until the
                              *     data is erased.
-                             * @enum {string}
                              */
-                            own_review?: "not_given" | "given" | "barred";
-                            /** @enum {string} */
-                            standing: "awaits_consent" | "in_review" | "accepted" | "rejected" | "withdrawn";
+                            own_review?: components["schemas"]["OwnReview"];
+                            standing: components["schemas"]["NominationStatus"];
                             /**
                              * Format: int64
                              * @description The current version. Put it in quotation marks when you send it in `If-Match`.
@@ -29221,9 +28046,8 @@ export interface operations {
                              *     - `unmatched`: they are not on the roll.
                              *     - `duplicate`: this owner already has a nomination.
                              *     - `dismissed`: a reviewer has dismissed the form.
-                             * @enum {string}
                              */
-                            state: "ready" | "bulk" | "unmatched" | "duplicate" | "dismissed";
+                            state: components["schemas"]["FormState"];
                         }[];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
@@ -29838,14 +28662,10 @@ export interface operations {
                             delivery?: boolean;
                             /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
                             digest?: string;
-                            /** Format: date-time */
-                            frozen_at?: string;
+                            frozen_at?: components["schemas"]["DateTime"];
                             id: string;
-                            /**
-                             * @description The kind of notice.
-                             * @enum {string}
-                             */
-                            kind: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
+                            /** @description The kind of notice. */
+                            kind: components["schemas"]["NoticeKind"];
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -30463,18 +29283,15 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** Format: date-time */
-                            at: string;
+                            at: components["schemas"]["DateTime"];
                             id: string;
                             /** @description SHA-256 of the photo, hexadecimal. */
                             photo: string;
                             place: string;
-                            /** Format: date-time */
-                            recorded_at: string;
+                            recorded_at: components["schemas"]["DateTime"];
                             /** @description The account that created this record. */
                             recorded_by: string;
-                            /** @enum {string} */
-                            seen: "hangs" | "gone" | "taken_down";
+                            seen: components["schemas"]["PostingSeen"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -30830,11 +29647,8 @@ export interface operations {
                         items: (components["schemas"]["ObjectionShown"] & {
                             /** @description Whether the objection is unanswered and the objector has added to its text. */
                             added_to: boolean;
-                            /**
-                             * @description What the result is now waiting for, if anything. Only the response to an answer includes this.
-                             * @enum {string}
-                             */
-                            awaiting?: "ruling" | "recount";
+                            /** @description What the result is now waiting for, if anything. Only the response to an answer includes this. */
+                            awaiting?: components["schemas"]["Awaited"];
                             /**
                              * @description Whether the objection came after the announcement. If so, the answer can name the voters
                              *     whose votes are in doubt.
@@ -31505,7 +30319,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period. Voting can be extended only if `POST …/polls/{poll}/opening` sets an `extend_until` that the rules allow.
+             *     - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period. Voting can be extended only up to the `extend_until` of `POST …/polls/{poll}/opening`. Omit that field to get the latest time that the rules allow.
              */
             422: {
                 headers: {
@@ -32191,11 +31005,8 @@ export interface operations {
                         items: {
                             /** @description The address in `room`, split into its components. */
                             address?: components["schemas"]["Address"];
-                            /**
-                             * @description Why the paper ballot is invalid.
-                             * @enum {string}
-                             */
-                            because?: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
+                            /** @description Why the paper ballot is invalid. */
+                            because?: components["schemas"]["InvalidReason"];
                             /**
                              * Format: int64
                              * @description The voter's number on the roll.
@@ -32204,8 +31015,7 @@ export interface operations {
                             room?: string;
                             /** @description The serial on the envelope: `ABCD-EFGH`. */
                             serial: string;
-                            /** @enum {string} */
-                            state: "unused" | "issued" | "handed_over" | "valid" | "void" | "duplicate";
+                            state: components["schemas"]["PaperState"];
                         }[];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
@@ -32253,144 +31063,6 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["FoundEnvelope"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    papers_show_offline: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The state */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["OfflineState"];
-                };
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    papers_prepare_offline: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description Prepared */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    papers_discard_entries: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ThePaper"];
-            };
-        };
-        responses: {
-            /** @description Discarded */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    papers_enter_envelope: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewEnvelopeEntry"];
-            };
-        };
-        responses: {
-            /** @description Entered */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["EnvelopeEntered"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -33450,9 +32122,11 @@ export interface operations {
             /**
              * @description - [`rows_waiting`](/problems/rows_waiting), for example: Resolve the roll rows that still need review (3).
              *     - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
+             *     - [`place_unsupported`](/problems/place_unsupported): This community does not use its local rules, so it cannot hold an official vote. Choose its place again under “Community details”. If the place is not supported, ask the subdistrict office how to vote
              *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+             *     - [`namesakes_unanswered`](/problems/namesakes_unanswered): Some owners have the same name and may be one person counted twice. Check them under Namesakes on the roll first. List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, and then use the newest version of the roll.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
              *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
              *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes. Remove some `items`, or narrow the `extent`, with `PUT …/polls/{poll}`.
@@ -34583,7 +33257,7 @@ export interface operations {
                 /** @description The poll's id. */
                 poll: string;
                 /** @description The sheet's name. */
-                sheet: "proxy_form" | "help_form" | "offline_form" | "boxes" | "summary" | "details" | "members" | "minutes" | "whereabouts" | "checklist" | "nomination_form" | "objection_form" | "poster" | "procedure" | "covenant" | "pledge_form";
+                sheet: "proxy_form" | "help_form" | "boxes" | "summary" | "details" | "members" | "minutes" | "whereabouts" | "checklist" | "nomination_form" | "objection_form" | "poster" | "procedure" | "covenant" | "pledge_form";
             };
             cookie?: never;
         };
@@ -34737,9 +33411,8 @@ export interface operations {
                             /**
                              * @description `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
                              *     or `void` (and not replaced).
-                             * @enum {string}
                              */
-                            state: "handed_over" | "sent" | "not_sent" | "waiting" | "void";
+                            state: components["schemas"]["SlipDeliveryState"];
                         }[];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
@@ -35016,12 +33689,10 @@ export interface operations {
                             /** @description The account's id. */
                             account: string;
                             name: string;
-                            /** Format: date-time */
-                            named_at: string;
+                            named_at: components["schemas"]["DateTime"];
                             /** @description The account that made the appointment. */
                             named_by: string;
-                            /** @enum {string} */
-                            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
+                            role: components["schemas"]["Role"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -35168,73 +33839,6 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    polls_history: {
-        parameters: {
-            query?: {
-                /** @description The `next` value from the previous page. Omit it for the first page. */
-                cursor?: string;
-                /** @description Maximum number of items on the page: 1 to 200, by default 50. */
-                limit?: number;
-            };
-            header?: never;
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description A page, oldest first */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": {
-                        /** @description The items, in a fixed order. */
-                        items: {
-                            /**
-                             * @description What the step did.
-                             * @enum {string}
-                             */
-                            action: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
-                            /** Format: date-time */
-                            at: string;
-                            /**
-                             * @description The reason for shortening a legal period. If several were shortened, each has its own line
-                             *     with the period's Chinese name.
-                             */
-                            override_reason?: string;
-                            /** @description The reason for going back to an earlier state, or for cancelling. */
-                            reason?: string;
-                            /**
-                             * Format: int64
-                             * @description The poll's round number after the step.
-                             */
-                            round: number;
-                            /**
-                             * @description The poll's state after the step.
-                             * @enum {string}
-                             */
-                            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-                        }[];
-                        /** @description `cursor` for the next page; missing on the last page. */
-                        next?: string;
-                    };
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -36076,11 +34680,8 @@ export interface operations {
                         /** @description The items, in the requested order. */
                         items: {
                             building: string;
-                            /**
-                             * Format: date-time
-                             * @description The time by which the owner was promised a visit or a call.
-                             */
-                            due: string;
+                            /** @description The time by which the owner was promised a visit or a call. */
+                            due: components["schemas"]["DateTime"];
                             id: string;
                             /** @description Masked name. */
                             name: string;
@@ -36090,15 +34691,14 @@ export interface operations {
                              */
                             number: number;
                             room: string;
-                            /** Format: date-time */
-                            since: string;
+                            since: components["schemas"]["DateTime"];
                             stair: string;
                             wants: components["schemas"]["VoterWants"];
                             /**
                              * @description The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
                              *     include a phone number.
                              */
-                            ways: ("slip" | "paper" | "sms" | "post" | "proxy")[];
+                            ways: components["schemas"]["RequestedMethod"][];
                             /**
                              * @description Whether the request was made with the voter's slip. If not, anybody could have typed the
                              *     address, so ask the owner before replacing the slip.
@@ -37064,8 +35664,7 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** Format: date-time */
-                            begun_at: string;
+                            begun_at: components["schemas"]["DateTime"];
                             /** @description The account that started the import. */
                             begun_by: string;
                             /** Format: date-time */
@@ -37073,8 +35672,7 @@ export interface operations {
                             id: string;
                             /** @description The roll version that was created from this import. */
                             roll?: string | null;
-                            /** @enum {string} */
-                            state: "open" | "taken" | "discarded";
+                            state: components["schemas"]["ImportStatus"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -37092,19 +35690,7 @@ export interface operations {
     };
     imports_begin: {
         parameters: {
-            query?: {
-                /**
-                 * @description Whether ambiguous names and struck-out rows need a decision. By default, they are accepted
-                 *     and reported in the preview's `notes`.
-                 */
-                ask_doubts?: boolean;
-                /**
-                 * @description Whether a file that has no ID numbers at all is accepted as it is. By default, each row waits
-                 *     with the code `id_missing`. Before you complete the import, check `effects.lost_id_numbers`
-                 *     in its changes.
-                 */
-                accept_without_ids?: boolean;
-            };
+            query?: never;
             header?: {
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -37608,8 +36194,6 @@ export interface operations {
                  *     listed.
                  */
                 kind?: string;
-                /** @description Previews an import that is taken with `keep_corrections`. */
-                keep_corrections?: boolean;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
                 /** @description Maximum number of items on the page: 1 to 200, by default 50. */
@@ -37829,8 +36413,7 @@ export interface operations {
                             actions: components["schemas"]["ActionMade"][];
                             /** @description The account that made the decision. */
                             by: string;
-                            /** Format: date-time */
-                            decided_at: string;
+                            decided_at: components["schemas"]["DateTime"];
                             /** @description The decision's id, which is needed to undo it. */
                             id: string;
                             /**
@@ -38350,8 +36933,7 @@ export interface operations {
                             link?: string;
                             /** @description Masked names of the right holders. */
                             names: string;
-                            /** @enum {string} */
-                            use: "residential" | "shop" | "parking" | "storage";
+                            use: components["schemas"]["UnitUse"];
                         })[];
                         /**
                          * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
@@ -38575,8 +37157,7 @@ export interface operations {
                              */
                             digest: string;
                             id: string;
-                            /** Format: date-time */
-                            made_at: string;
+                            made_at: components["schemas"]["DateTime"];
                             /** @description The account that created this version. */
                             made_by: string;
                             /** @description SHA-256 of the public list (canonical JSON). */
@@ -38586,8 +37167,7 @@ export interface operations {
                              * @description Version number, from 1.
                              */
                             number: number;
-                            /** @enum {string} */
-                            origin: "import" | "amendment";
+                            origin: components["schemas"]["RollOrigin"];
                             /** Format: int64 */
                             parking: number;
                             /** @description Whether the area of parking spaces is counted. */
@@ -38681,7 +37261,7 @@ export interface operations {
                             after?: components["schemas"]["UnitShown"] | null;
                             before?: components["schemas"]["UnitShown"] | null;
                             /** @description The names of the unit's properties that changed. */
-                            facets: ("use" | "area" | "area_basis" | "certificate" | "holders" | "share" | "developer" | "representative" | "guardian")[];
+                            facets: components["schemas"]["RollFacet"][];
                         })[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -39012,6 +37592,7 @@ export interface operations {
             /** @description The saved changes */
             200: {
                 headers: {
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -39028,7 +37609,10 @@ export interface operations {
     polls_save_estate_rules: {
         parameters: {
             query?: never;
-            header?: never;
+            header: {
+                /** @description The last ETag you received */
+                "If-Match": string;
+            };
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -39044,6 +37628,7 @@ export interface operations {
             /** @description Saved */
             200: {
                 headers: {
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -39054,9 +37639,11 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
+            428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -39095,8 +37682,7 @@ export interface operations {
                             name: string;
                             /** @description Whether the person works for the property management company. */
                             property_staff: boolean;
-                            /** @enum {string} */
-                            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
+                            role: components["schemas"]["Role"];
                             /**
                              * Format: int64
                              * @description The current version. Put it in quotation marks when you send it in `If-Match`.
@@ -39300,17 +37886,11 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /**
-                             * Format: date-time
-                             * @description When the copy is erased, unless erasure is on hold. Missing if there is no copy.
-                             */
-                            erase_at?: string;
+                            /** @description When the copy is erased, unless erasure is on hold. Missing if there is no copy. */
+                            erase_at?: components["schemas"]["DateTime"];
                             id: string;
-                            /**
-                             * @description The kind of an entry.
-                             * @enum {string}
-                             */
-                            kind?: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
+                            /** @description The kind of an entry. */
+                            kind?: components["schemas"]["BoardEntryKind"];
                             mark: components["schemas"]["TakeDownMark"];
                             /**
                              * Format: int64
@@ -39322,8 +37902,7 @@ export interface operations {
                              * @description The number of a comment, or the position of a reply. 0 for the subject itself.
                              */
                             part: number;
-                            /** @enum {string} */
-                            subject: "entry" | "list" | "comment" | "petition" | "issue";
+                            subject: components["schemas"]["TakeDownSubject"];
                             /** @description The id of the entry, list, petition or issue. */
                             subject_id: string;
                             /** @description The subject's public title or summary. Empty for an entry whose text was taken down. */
@@ -40076,7 +38655,10 @@ export interface operations {
     terms_update_member: {
         parameters: {
             query?: never;
-            header?: never;
+            header: {
+                /** @description The term's latest ETag */
+                "If-Match": string;
+            };
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -40117,9 +38699,11 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
+            428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -40193,8 +38777,7 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** Format: date-time */
-                            created_at: string;
+                            created_at: components["schemas"]["DateTime"];
                             /** @description Missing unless the last attempt failed. */
                             failure?: components["schemas"]["WebhookFailure"];
                             id: string;
@@ -40885,8 +39468,7 @@ export interface operations {
                         items: {
                             /** @description The network address. */
                             address?: string;
-                            /** Format: date-time */
-                            at: string;
+                            at: components["schemas"]["DateTime"];
                             /** @description The beginning of the client's `User-Agent`. */
                             client?: string;
                             /** @description Whether this sign-in started the caller's current session. */
@@ -40895,9 +39477,8 @@ export interface operations {
                              * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
                              *     A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
                              *     More kinds may be added later.
-                             * @enum {string}
                              */
-                            event: "password" | "code" | "known_browser" | "token" | "code_asked" | "wrong_password" | "wrong_code" | "revoked_token" | "locked" | "reset_link";
+                            event: components["schemas"]["SignInEvent"];
                             id: string;
                             /** @description The login name. Missing if it did not match any account. */
                             login?: string;
@@ -40938,13 +39519,9 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** Format: date-time */
-                            created_at: string;
-                            /**
-                             * Format: date-time
-                             * @description Missing if the token never expires.
-                             */
-                            expires_at?: string;
+                            created_at: components["schemas"]["DateTime"];
+                            /** @description Missing if the token never expires. */
+                            expires_at?: components["schemas"]["DateTime"];
                             id: string;
                             /** @description The login of the account that owns the token. */
                             login: string;
@@ -40953,14 +39530,11 @@ export interface operations {
                             /** @description Whether the token is limited to the operations that accept read-only tokens. */
                             read_only?: boolean;
                             /** @description The parts of the API to which the token is limited. Missing if it has no such limit. */
-                            scopes?: ("roll" | "events")[];
+                            scopes?: components["schemas"]["TokenScope"][];
                             /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
                             sign_in_only?: boolean;
-                            /**
-                             * Format: date-time
-                             * @description When the token was last used, to within an hour. Missing if it has never been used.
-                             */
-                            used_at?: string;
+                            /** @description When the token was last used, to within an hour. Missing if it has never been used. */
+                            used_at?: components["schemas"]["DateTime"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -41163,8 +39737,7 @@ export interface operations {
                             /** @description The id of a subdistrict office's district. */
                             district?: string;
                             id: string;
-                            /** @enum {string} */
-                            kind: "street" | "district";
+                            kind: components["schemas"]["OfficeKind"];
                             name: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -41356,17 +39929,14 @@ export interface operations {
                         /** @description The items, in a fixed order. */
                         items: {
                             buildings: string[];
-                            /** Format: date-time */
-                            expires_at: string;
+                            expires_at: components["schemas"]["DateTime"];
                             id: string;
                             /** @description The account that created the invitation. Missing if it was created on the command line. */
                             invited_by?: string | null;
                             /** @description The name of the invited person, if given. */
                             name?: string;
-                            /** @enum {string} */
-                            role: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor" | "property_company" | "operator";
-                            /** @enum {string} */
-                            state: "open" | "used" | "withdrawn" | "expired";
+                            role: components["schemas"]["InvitedRole"];
+                            state: components["schemas"]["InvitationState"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -41495,6 +40065,8 @@ export interface operations {
                              *     chair.
                              */
                             chair_invited: boolean;
+                            /** @description Why the committee cannot work normally, if so. The community then needs attention. */
+                            committee_problem?: components["schemas"]["CommitteeProblem"];
                             /** @description The community's id. */
                             community: string;
                             has_chair: boolean;
@@ -42036,30 +40608,21 @@ export interface operations {
                             digest: string;
                             /** @description The entry's id. Missing for a poll's notice. */
                             id?: string;
-                            /** @enum {string} */
-                            kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
-                            /**
-                             * @description Who wrote the entry. Missing for a poll's notice.
-                             * @enum {string}
-                             */
-                            origin?: "typed" | "meeting" | "term" | "result" | "setting";
+                            kind: components["schemas"]["BoardEntryKind"];
+                            /** @description Who wrote the entry. Missing for a poll's notice. */
+                            origin?: components["schemas"]["BoardOrigin"];
                             /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
                             poll?: string;
                             /** @description Whether this item announces or corrects a poll's result. */
                             poll_result: boolean;
                             /** @description For a poll's notice, the poll's title. Present with `poll`. */
                             poll_title?: string;
-                            /** Format: date-time */
-                            posted_at: string;
-                            /**
-                             * @description The role of the person who entered the item on behalf of another body (代录).
-                             * @enum {string}
-                             */
-                            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+                            posted_at: components["schemas"]["DateTime"];
+                            /** @description The role of the person who entered the item on behalf of another body (代录). */
+                            relayed_by?: components["schemas"]["Enterer"];
                             /** @description The signing body. Present only for a manually written entry that has `relayed_by`. */
                             signer?: string;
-                            /** @enum {string} */
-                            state: "posted" | "files_taken_down" | "taken_down";
+                            state: components["schemas"]["BoardEntryState"];
                             /** @description The title. Empty if the entry was taken down, unless the service generated it. */
                             title: string;
                             /** @description Whether this is a manually written entry that resembles the result of a vote. */
@@ -43011,7 +41574,10 @@ export interface operations {
     issues_show_public_issue: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The issue's secret, to read the replies that await approval */
+                "Yepiao-Secret"?: string;
+            };
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -43031,6 +41597,7 @@ export interface operations {
                     "application/json": components["schemas"]["PublicIssue"];
                 };
             };
+            401: components["responses"]["Unauthorized"];
             404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -44101,11 +42668,8 @@ export interface operations {
                              *     until the poll is cancelled.
                              */
                             never_began?: boolean;
-                            /**
-                             * @description The poll's state.
-                             * @enum {string}
-                             */
-                            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+                            /** @description The poll's state. */
+                            state: components["schemas"]["Phase"];
                             /** @description The title, followed by the poll's scope if it covers only part of the community. */
                             title: string;
                         }[];
@@ -44472,32 +43036,6 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    public_notice_text: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The notice's SHA-256 in hexadecimal, as printed on it. */
-                digest: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The text */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "text/plain": string;
-                };
-            };
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
     public_list_places: {
         parameters: {
             query?: never;
@@ -44547,11 +43085,8 @@ export interface operations {
                         items: {
                             community_name: string;
                             id: string;
-                            /**
-                             * @description The poll's state.
-                             * @enum {string}
-                             */
-                            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+                            /** @description The poll's state. */
+                            state: components["schemas"]["Phase"];
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -45581,38 +44116,6 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    voting_request_with_slip: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewSessionRequest"];
-            };
-        };
-        responses: {
-            /** @description Recorded */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            400: components["responses"]["BadRequest"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
     voting_renew: {
         parameters: {
             query?: never;
@@ -46403,43 +44906,6 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    nominations_ask_again: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["WhoAsksAgain"];
-            };
-        };
-        responses: {
-            /** @description The challenge and its time limits */
-            202: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["CodeSent"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
     nominations_submit_form: {
         parameters: {
             query?: never;
@@ -46629,14 +45095,10 @@ export interface operations {
                             delivery?: boolean;
                             /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
                             digest?: string;
-                            /** Format: date-time */
-                            frozen_at?: string;
+                            frozen_at?: components["schemas"]["DateTime"];
                             id: string;
-                            /**
-                             * @description The kind of notice.
-                             * @enum {string}
-                             */
-                            kind: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
+                            /** @description The kind of notice. */
+                            kind: components["schemas"]["NoticeKind"];
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -46677,27 +45139,21 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** @enum {string} */
-                            about: "roll" | "candidates" | "notice" | "ballot" | "result";
+                            about: components["schemas"]["ObjectionTopic"];
                             /** @description The answer. Missing until the objection is answered. */
                             answer?: components["schemas"]["AnswerShown"];
-                            /** Format: date-time */
-                            at: string;
+                            at: components["schemas"]["DateTime"];
                             /** @description The objector's masked name, for example `王**`. */
                             name: string;
                             /** Format: int64 */
                             number: number;
+                            /** @description The poll's state when the objection was submitted. */
+                            state: components["schemas"]["Phase"];
                             /**
-                             * @description The poll's state when the objection was submitted.
-                             * @enum {string}
-                             */
-                            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-                            /**
-                             * Format: date-time
                              * @description When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
                              *     anyway, this field is omitted.
                              */
-                            withdrawn_at?: string;
+                            withdrawn_at?: components["schemas"]["DateTime"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -46898,7 +45354,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/public/polls/{poll}/record/code` and `POST …/public/polls/{poll}/record/pass`.
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the `secret` in the `Yepiao-Secret` header.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
@@ -47147,7 +45603,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/public/polls/{poll}/record/code` and `POST …/public/polls/{poll}/record/pass`.
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the `secret` in the `Yepiao-Secret` header.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
@@ -47173,74 +45629,6 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            default: components["responses"]["OtherError"];
-        };
-    };
-    counting_request_record_code: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["RecordReader"];
-            };
-        };
-        responses: {
-            /** @description The challenge and its expiry */
-            202: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["RecordCodeSent"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    counting_create_record_pass: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["RecordReaderProof"];
-            };
-        };
-        responses: {
-            /** @description The download token */
-            201: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["RecordPass"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            404: components["responses"]["NotFound"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
     };
@@ -47985,13 +46373,9 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /**
-                             * @description What the step did.
-                             * @enum {string}
-                             */
-                            action: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
-                            /** Format: date-time */
-                            at: string;
+                            /** @description What the step did. */
+                            action: components["schemas"]["StepAction"];
+                            at: components["schemas"]["DateTime"];
                             /**
                              * @description The reason for shortening a legal period. If several were shortened, each has its own line
                              *     with the period's Chinese name.
@@ -48004,11 +46388,8 @@ export interface operations {
                              * @description The poll's round number after the step.
                              */
                             round: number;
-                            /**
-                             * @description The poll's state after the step.
-                             * @enum {string}
-                             */
-                            state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+                            /** @description The poll's state after the step. */
+                            state: components["schemas"]["Phase"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -48423,36 +46804,6 @@ export interface operations {
                     "application/json": components["schemas"]["SmsState"];
                 };
             };
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    counting_look: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["CountByLink"];
-            };
-        };
-        responses: {
-            /** @description The progress */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["CountOfTrustee"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            413: components["responses"]["ContentTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -49276,8 +47627,7 @@ export interface operations {
                         items: {
                             /** @description The network address. */
                             address?: string;
-                            /** Format: date-time */
-                            at: string;
+                            at: components["schemas"]["DateTime"];
                             /** @description The beginning of the client's `User-Agent`. */
                             client?: string;
                             /** @description Whether this sign-in started the caller's current session. */
@@ -49286,9 +47636,8 @@ export interface operations {
                              * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
                              *     A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
                              *     More kinds may be added later.
-                             * @enum {string}
                              */
-                            event: "password" | "code" | "known_browser" | "token" | "code_asked" | "wrong_password" | "wrong_code" | "revoked_token" | "locked" | "reset_link";
+                            event: components["schemas"]["SignInEvent"];
                             id: string;
                             /** @description The login name. Missing if it did not match any account. */
                             login?: string;
@@ -49364,13 +47713,9 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** Format: date-time */
-                            created_at: string;
-                            /**
-                             * Format: date-time
-                             * @description Missing if the token never expires.
-                             */
-                            expires_at?: string;
+                            created_at: components["schemas"]["DateTime"];
+                            /** @description Missing if the token never expires. */
+                            expires_at?: components["schemas"]["DateTime"];
                             id: string;
                             /** @description The login of the account that owns the token. */
                             login: string;
@@ -49379,14 +47724,11 @@ export interface operations {
                             /** @description Whether the token is limited to the operations that accept read-only tokens. */
                             read_only?: boolean;
                             /** @description The parts of the API to which the token is limited. Missing if it has no such limit. */
-                            scopes?: ("roll" | "events")[];
+                            scopes?: components["schemas"]["TokenScope"][];
                             /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
                             sign_in_only?: boolean;
-                            /**
-                             * Format: date-time
-                             * @description When the token was last used, to within an hour. Missing if it has never been used.
-                             */
-                            used_at?: string;
+                            /** @description When the token was last used, to within an hour. Missing if it has never been used. */
+                            used_at?: components["schemas"]["DateTime"];
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -49467,7 +47809,7 @@ export interface operations {
                             id: string;
                             name: string;
                             /** @description The limits that were set for this community alone. */
-                            own_limits: ("sms_per_day" | "sms_per_estate" | "estate_mib" | "database_mib")[];
+                            own_limits: components["schemas"]["LimitName"][];
                             /** Format: int64 */
                             quota_bytes: number;
                             /** Format: int64 */
@@ -49537,7 +47879,7 @@ export interface operations {
                 community?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
-                /** @description Maximum number of communities on the page: 1 to 200, by default 200. */
+                /** @description Maximum number of communities on the page: 1 to 200, by default 50. */
                 limit?: number;
             };
             header?: never;
