@@ -258,13 +258,14 @@ impl<'s> Poll<'s> {
         self.comes_to("closed");
 
         if self.chair.get(&self.path("papers/boxes"))["takes_entries"] == true {
-            self.open_empty_box(ends);
+            self.open_empty_box();
         }
     }
 
     /// Confirms that the ballots which have not come back are not in the box either.
-    fn open_empty_box(&self, sealed_at: jiff::Timestamp) {
-        let seal = json!({ "box": "1号箱", "sealed_at": sealed_at.to_string(), "envelopes": 0 });
+    pub(crate) fn open_empty_box(&self) {
+        let sealed_at = &self.chair.get(&self.path)["meeting"]["closes"];
+        let seal = json!({ "box": "1号箱", "sealed_at": sealed_at, "envelopes": 0 });
         for teller in &self.tellers {
             teller.post(&self.path("papers/boxes/seals"), &seal);
         }

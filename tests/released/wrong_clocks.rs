@@ -52,15 +52,7 @@ fn a_poll_that_closed_by_a_fast_clock_is_published_on_the_same_evening() {
 
     let service = start_and_confirm(&stored, evening);
     let poll = Poll::new(&service, stored.folder());
-    let opening = json!({
-        "opened_at": evening.to_string(),
-        "place": "北门活动室",
-        "boxes": "1号箱",
-        "remark": "",
-        "witnesses": ["见证甲", "见证乙"],
-        "seals_intact": true
-    });
-    poll.tellers[0].post(&poll.path("papers/boxes"), &opening);
+    poll.open_empty_box();
     poll.counts_papers(10, 10 * FLAT_AREA);
     decrypt_as_chair(&service, &poll);
 
