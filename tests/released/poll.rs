@@ -262,12 +262,21 @@ impl<'s> Poll<'s> {
         }
     }
 
-    /// Confirms that the ballots which have not come back are not in the box either.
+    /// Confirms that the ballots which have not come back are in no box either.
     pub(crate) fn open_empty_box(&self) {
         let sealed_at = &self.chair.get(&self.path)["meeting"]["closes"];
-        let seal = json!({ "box": "1号箱", "sealed_at": sealed_at, "envelopes": 0 });
-        for teller in &self.tellers {
-            teller.post(&self.path("papers/boxes/seals"), &seal);
+        let boxes = self.chair.get(&self.path("papers/boxes"));
+        let named = boxes["boxes"].as_array().unwrap().iter();
+        let mut names: Vec<&str> = named.map(|one| one["box"].as_str().unwrap()).collect();
+        if names.is_empty() {
+            names.push("1号箱");
+        }
+
+        for name in names {
+            let seal = json!({ "box": name, "sealed_at": sealed_at, "envelopes": 0 });
+            for teller in &self.tellers {
+                teller.post(&self.path("papers/boxes/seals"), &seal);
+            }
         }
 
         let opening = json!({
