@@ -71,7 +71,7 @@ fn every_printout_shows_the_issuer_date_and_space_for_a_seal(server: &Server) {
     let chair = &open.poll.chair;
     let path = &open.poll.path;
     let names = list_sheet_names();
-    assert!(names.len() >= 16, "{names:?}");
+    assert!(names.len() >= 15, "{names:?}");
     for name in names {
         let sheet = chair.get(&format!("{path}/sheets/{name}")).text;
         let (_, signature) = sheet

@@ -160,7 +160,7 @@ fn the_tellers_who_excluded_a_decisive_box_can_annul_the_result(server: &Server)
     let voters = json!([{ "number": desk.open.voters[3].number }]);
     let issue = json!({ "voters": voters, "handed": true, "box_names": ["北门"] });
     let serial = desk.does(0, "issue", &issue).ok(200)["papers"][0]["serial"].take();
-    desk.closes();
+    desk.close_after(12 * DAY);
 
     let now = server.now().to_string();
     let seal = json!({ "box": "北门", "sealed_at": now, "envelopes": 1, "late": true });
