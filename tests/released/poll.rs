@@ -258,15 +258,25 @@ impl<'s> Poll<'s> {
         self.comes_to("closed");
 
         if self.chair.get(&self.path("papers/boxes"))["takes_entries"] == true {
-            self.open_empty_box(ends);
+            self.open_empty_box();
         }
     }
 
-    /// Confirms that the ballots which have not come back are not in the box either.
-    fn open_empty_box(&self, sealed_at: jiff::Timestamp) {
-        let seal = json!({ "box": "1号箱", "sealed_at": sealed_at.to_string(), "envelopes": 0 });
-        for teller in &self.tellers {
-            teller.post(&self.path("papers/boxes/seals"), &seal);
+    /// Confirms that the ballots which have not come back are in no box either.
+    pub(crate) fn open_empty_box(&self) {
+        let sealed_at = &self.chair.get(&self.path)["meeting"]["closes"];
+        let boxes = self.chair.get(&self.path("papers/boxes"));
+        let named = boxes["boxes"].as_array().unwrap().iter();
+        let mut names: Vec<&str> = named.map(|one| one["box"].as_str().unwrap()).collect();
+        if names.is_empty() {
+            names.push("1号箱");
+        }
+
+        for name in names {
+            let seal = json!({ "box": name, "sealed_at": sealed_at, "envelopes": 0 });
+            for teller in &self.tellers {
+                teller.post(&self.path("papers/boxes/seals"), &seal);
+            }
         }
 
         let opening = json!({
