@@ -101,6 +101,11 @@ impl<'s> Election<'s> {
         let members =
             [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
         let version = import_without_ids(&chair, &community, roll.as_bytes());
+        let path = format!("/api/v1/communities/{community}");
+        if super::rolls::list_questions(&chair, &path)["items"] != json!([]) {
+            let answer = json!({ "verdict": "different" });
+            super::rolls::answer_first_question(&chair, &path, answer).ok(200);
+        }
 
         let item = election();
         let polls = format!("/api/v1/communities/{community}/polls");

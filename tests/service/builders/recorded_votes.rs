@@ -119,16 +119,8 @@ impl<'s> Vote<'s> {
         self.community.server.wait(61);
     }
 
-    /// Imports a roll, however many flats it drops.
     pub(crate) fn import(&self, roll: &str) {
-        let import = self.community.chair.upload_roll(&self.community.id, roll.as_bytes());
-        let request = self
-            .community
-            .chair
-            .request("POST", &format!("{import}/take"))
-            .header("If-Match", "\"1\"");
-        let taken = request.json(&json!({ "most_removed": 12 })).send();
-        assert!(matches!(taken.status, 200 | 201), "{}", taken.text);
+        super::rolls::replace_roll(&self.community.chair, &self.community.id, roll);
     }
 
     pub(crate) fn close(&self) -> Value {

@@ -89,6 +89,20 @@ pub(crate) fn import_without_ids(chair: &Person<'_>, community: &str, file: &[u8
     taken.ok(taken.status)["version"]["id"].as_str().unwrap().to_owned()
 }
 
+/// Imports a file in place of every correction, however many flats it drops. Returns the version.
+pub(crate) fn replace_roll(chair: &Person<'_>, community: &str, file: &str) -> Value {
+    let import = chair.upload_roll(community, file.as_bytes());
+    let changes = chair.get(&format!("{import}/changes")).ok(200);
+    let warnings = changes["warnings"].as_array().into_iter().flatten();
+    let units: Vec<&Value> = warnings.map(|warning| &warning["unit"]).collect();
+
+    let body = json!({ "most_removed": changes["removed"], "overwrite": units });
+    let request = chair.request("POST", &format!("{import}/take"));
+    let taken = request.header("If-Match", "\"1\"").json(&body).send();
+    assert!(matches!(taken.status, 200 | 201), "{}", taken.text);
+    taken.ok(taken.status)["version"].take()
+}
+
 /// Returns the questions of the community at this path.
 pub(crate) fn list_questions(person: &Person<'_>, community: &str) -> Value {
     person.request("POST", &format!("{community}/roll/namesakes/look")).send().ok(200)

@@ -2,7 +2,7 @@
 //! `whole/` for the elections that begin a term.
 
 use crate::builders::polls::step;
-use crate::builders::rolls::number;
+use crate::builders::rolls::{number, replace_roll};
 use crate::builders::terms::{current, day, file, member, names};
 use crate::builders::{SEVEN, TermCommunity, later, roll, rulings};
 use crate::prelude::*;
@@ -132,8 +132,7 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
         (0, &json!(true))
     );
 
-    let right =
-        director.import_roll(&community_id, file(&[(102, "周五"), (103, "汪晓明")]).as_bytes());
+    let right = replace_roll(&director, &community_id, &file(&[(102, "周五"), (103, "汪晓明")]));
     assert!(!now(&wang).to_string().contains("\"in_doubt\":true"));
     assert_eq!(member(&now(&wang), "李四")["unit"]["room"], "110");
 

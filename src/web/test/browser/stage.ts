@@ -50,7 +50,10 @@ const ITEMS: Json[] = [
 export async function importRoll(chair: Person, community: string, roll: string): Promise<string> {
   const imports = `/api/v1/communities/${community}/roll/imports`;
   const { id } = await chair.ok('POST', imports, { raw: new TextEncoder().encode(roll) });
-  const { version } = await chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
+  const { version } = await chair.ok('POST', `${imports}/${id}/take`, {
+    body: { most_removed: 10 },
+    headers: { 'If-Match': '"1"' },
+  });
   return version.id;
 }
 

@@ -15,15 +15,15 @@ const VACANT: usize = 7;
 const RENTED: usize = 14;
 
 /// Announces a poll. `verdict` says whether the two owners called 王建国 are the same person.
-fn announce<'s>(server: &'s Server, verdict: Option<&str>) -> Announced<'s> {
+fn announce<'s>(server: &'s Server, verdict: &str) -> Announced<'s> {
     let Community { chair, id: community, .. } =
         CommunityBuilder::new(server).name("棉纺厂宿舍").build();
-    let version = import_without_ids(&chair, &community, ROLL);
-    if let Some(verdict) = verdict {
-        let path = format!("/api/v1/communities/{community}");
-        answer_first_question(&chair, &path, json!({ "verdict": verdict })).ok(200);
-    }
-    Announced::of(server, chair, community, &version, 0, &json!([matter("是否续聘物业")]), &[])
+    import_without_ids(&chair, &community, ROLL);
+    let path = format!("/api/v1/communities/{community}");
+    let saved = answer_first_question(&chair, &path, json!({ "verdict": verdict })).ok(200);
+
+    let version = saved["version"].as_str().unwrap();
+    Announced::of(server, chair, community, version, 0, &json!([matter("是否续聘物业")]), &[])
 }
 
 /// Files a claim and returns its path for staff.
@@ -61,7 +61,7 @@ fn count_objections(poll: &Announced<'_>) -> usize {
 }
 
 fn merged_and_late_owners_each_count_once_in_the_result(server: &Server) {
-    let mut open = Open::of(server, announce(server, Some("same")));
+    let mut open = Open::of(server, announce(server, "same"));
     assert_eq!(open.voters.len(), 23);
     let teller = open.poll.appoints("teller");
     let chair = &open.poll.chair;
@@ -110,7 +110,7 @@ fn merged_and_late_owners_each_count_once_in_the_result(server: &Server) {
 }
 
 fn nobody_can_vote_for_a_flat_whose_owner_is_unknown(server: &Server) {
-    let desk = Desk::of(Open::of(server, announce(server, None)));
+    let desk = Desk::of(Open::of(server, announce(server, "different")));
     let open = &desk.open;
     let tenant = &open.voters[RENTED];
     let page = open.page(tenant);
@@ -223,7 +223,7 @@ fn migrate_reviews_again(server: &Server) {
 }
 
 fn approved_and_waiting_reviews_survive_the_upgrade(server: &Server) {
-    let open = Open::of(server, announce(server, Some("same")));
+    let open = Open::of(server, announce(server, "same"));
     let teller = open.poll.appoints("teller");
     let chair = &open.poll.chair;
     let member = chair.add_staff(&open.poll.community, "member");

@@ -8,6 +8,7 @@ use yepiao::election::json::to_canonical;
 
 use crate::builders::nominations::{field_values, form, id_number};
 use crate::builders::notices::begun;
+use crate::builders::rolls::answer_first_question;
 use crate::builders::{Nominee, find_task, list_kinds, read_list, rng, terms};
 use crate::prelude::*;
 use crate::support::database::count_rows;
@@ -23,6 +24,12 @@ const ROLL_WITHOUT_IDS: &str = "楼栋,单元,房号,建筑面积,业主姓名\n
 /// Starts an election in which the owners of the roll's first `N` flats are accepted.
 fn start<'s, const N: usize>(server: &'s Server, roll: &str) -> (Election<'s>, [Nominee; N]) {
     let election = Election::nominating_on(server, roll);
+    if roll == ROLL_WITHOUT_IDS {
+        // The roll was published with the answer that the namesakes are different people.
+        let community = format!("/api/v1/communities/{}", election.community);
+        answer_first_question(&election.chair, &community, json!({ "verdict": "undo" })).ok(200);
+    }
+
     let nominees = std::array::from_fn(|index| {
         let cells: Vec<&str> = roll.lines().nth(index + 1).unwrap().split(',').collect();
         let nominee = Nominee::of(&election.enter_form(cells[2], cells[4]).ok(201));
