@@ -32,9 +32,12 @@ fn each_sample_gives_the_flats_that_it_shows() {
         ("deleted-row.docx", 8, &["text_hidden"]),
         ("deleted-name.html", 8, &["text_struck"]),
         ("heading-first.xls", 8, &[]),
-        ("formatted.xls", 8, &["cells_struck", "rows_hidden", "superscript_unread", "text_struck"]),
+        ("formatted.xls", 8, &["rows_hidden", "superscript_unread", "text_struck"]),
     ] {
-        let preview = preview_without_ids(&sample(name));
+        // One row of this workbook is struck out.
+        let struck = (name == "formatted.xls").then_some(RowCode::OwnerPlaceholder);
+        let confirmed: Vec<RowCode> = struck.into_iter().chain([RowCode::IdMissing]).collect();
+        let preview = preview_confirming(&read_stored(&sample(name)), &confirmed);
         let mut found = warnings(&preview);
         found.sort_unstable();
 
@@ -207,10 +210,7 @@ fn a_workbook_reports_text_boxes_and_hidden_rows_and_asks_about_struck_owners() 
 
     let preview = preview_confirming(&read_stored(&file), &[RowCode::IdMissing]);
     assert_eq!(units(&preview), ["201"]);
-    assert_eq!(
-        warnings(&preview),
-        ["objects_unread", "rows_hidden", "cells_struck", "superscript_unread"]
-    );
+    assert_eq!(warnings(&preview), ["objects_unread", "rows_hidden", "superscript_unread"]);
     assert_eq!(waiting(&preview), [(3, RowCode::OwnerPlaceholder)]);
 }
 

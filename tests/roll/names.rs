@@ -103,10 +103,12 @@ fn two_id_numbers_settle_a_doubtful_name() {
 #[test]
 fn wrapping_a_name_or_id_number_does_not_add_a_voter() {
     let (start, end) = ZHANG.split_at(10);
-    let preview = preview_rows(&[
+    let rows = [
         row("1", "1", "101", "80", "热依拉·吐尔逊", ZHANG),
         row("1", "1", "102", "70", "热依拉·吐\n尔逊", &format!("{start}\n{end}")),
-    ]);
+    ];
+
+    let (_, preview) = confirm_name(csv(HEADINGS, &rows).as_bytes());
 
     assert_eq!(total(&preview), (1, 15_000));
 }
