@@ -7,6 +7,7 @@ use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::database::alter;
 use crate::support::gateway::{Gateway, GatewayKey, Reply};
+use crate::support::operator::stop_sms_alerts;
 use crate::support::wait::{Job, retry, wait_for_round};
 
 const PHONE: &str = "13804312345";
@@ -41,6 +42,13 @@ macro_rules! gateway_tests {
     };
 }
 
+/// Creates a community whose operator gets no alerts, which would take the gateway's replies.
+fn create_quiet_community(server: &Server) -> (String, Person<'_>) {
+    let created = create_community(server);
+    stop_sms_alerts(server);
+    created
+}
+
 #[track_caller]
 fn send_test_message(chair: &Person<'_>, community: &str) -> Value {
     chair.request("POST", &format!("/api/v1/communities/{community}/messages/trial")).send().ok(202)
@@ -66,7 +74,7 @@ fn wait_for_state(chair: &Person<'_>, community: &str, state: &str) -> Value {
 gateway_tests! {
     fn a_message_is_signed_and_its_delivery_status_is_tracked(server, gateway) {
         server.wait_until(12);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         let queued = send_test_message(&chair, &community);
         assert_eq!(
             (&queued["state"], &queued["template"], &queued["recipient"]),
@@ -108,7 +116,7 @@ gateway_tests! {
 
     fn a_failed_send_is_retried_with_the_same_id(server, gateway) {
         server.wait_until(9);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
 
         // Status 409 means that the gateway is still processing an earlier attempt.
         gateway.answers([
@@ -137,7 +145,7 @@ gateway_tests! {
 
     fn a_message_counts_as_sent_if_the_gateway_is_still_processing_it_at_the_last_attempt(server, gateway) {
         server.wait_until(9);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         gateway.answers([409; 6].map(Reply::Status));
         send_test_message(&chair, &community);
         for pause in [30, 120, 480, 1920, 3600] {
@@ -154,7 +162,7 @@ gateway_tests! {
 
     fn a_gateway_can_set_the_retry_delay(server, gateway) {
         server.wait_until(9);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         gateway.answers([Reply::TooMany(90)]);
         send_test_message(&chair, &community);
         gateway.next();
@@ -171,7 +179,7 @@ gateway_tests! {
 
     fn an_unreadable_message_does_not_block_the_next_one(server, gateway) {
         server.wait_until(23);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         let corrupted = send_test_message(&chair, &community)["id"].as_str().unwrap().to_owned();
         let intact = send_test_message(&chair, &community)["id"].as_str().unwrap().to_owned();
         alter(server, &format!("UPDATE messages SET phone = 'demo.AAAA' WHERE id = '{corrupted}'"));
@@ -189,7 +197,7 @@ gateway_tests! {
 
     fn a_message_fails_after_six_attempts(server, gateway) {
         server.wait_until(9);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         gateway.answers([503, 404, 401, 500, 429, 500].map(Reply::Status));
         send_test_message(&chair, &community);
         for pause in [30, 120, 480, 1920, 3600] {
@@ -209,7 +217,7 @@ gateway_tests! {
 
     fn a_refused_message_is_not_retried(server, gateway) {
         server.wait_until(9);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         gateway.answers([Reply::Status(422)]);
         send_test_message(&chair, &community);
         let id = gateway.next().id();
@@ -223,7 +231,7 @@ gateway_tests! {
 
     fn a_notice_queued_at_night_is_not_sent_until_morning(server, gateway) {
         server.wait_until(21);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         let queued = send_test_message(&chair, &community);
         assert_eq!(queued["state"], "waiting");
         let morning: jiff::Timestamp = queued["at"].as_str().unwrap().parse().unwrap();
@@ -241,7 +249,7 @@ gateway_tests! {
 
     fn an_expired_message_is_not_sent(server, gateway) {
         server.wait_until(21);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         send_test_message(&chair, &community);
         // Simulate three days of downtime.
         server.wait(3 * 24 * 3600);
@@ -252,7 +260,7 @@ gateway_tests! {
 
     fn two_instances_on_one_database_send_each_message_once(server, gateway) {
         server.wait_until(23);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         let ids: BTreeSet<String> = (0..40)
             .map(|_| {
                 // A community can send only a few test messages an hour.
@@ -277,7 +285,7 @@ gateway_tests! {
 
     fn delivery_reports_require_a_valid_gateway_signature(server, gateway) {
         server.wait_until(12);
-        let (community, chair) = create_community(server);
+        let (community, chair) = create_quiet_community(server);
         send_test_message(&chair, &community);
         let id = gateway.next().id();
         wait_for_state(&chair, &community, "accepted");
@@ -362,7 +370,7 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut(database: Option<Datab
     let server = Server::spawn_with(database, &["--sms-url", &gateway.url]);
     let key = GatewayKey::from_file(&server.folder().join("secrets.toml"));
     server.wait_until(10);
-    let (community, chair) = create_community(&server);
+    let (community, chair) = create_quiet_community(&server);
     let login = chair.login.clone();
 
     gateway.answers([Reply::Nothing]);
@@ -415,7 +423,7 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut_postgres() {
 fn without_a_gateway_messages_stay_in_a_list_that_only_tests_can_read() {
     let server = Server::on_sqlite();
     server.wait_until(12);
-    let (community, chair) = create_community(&server);
+    let (community, chair) = create_quiet_community(&server);
     send_test_message(&chair, &community);
     wait_for_state(&chair, &community, "accepted");
     let stored: Value = server.get("/api/test-outbox").ok(200);
@@ -431,7 +439,7 @@ fn a_stolen_database_reveals_no_phone_numbers() {
     let gateway = Gateway::new();
     let server = Server::with_gateway(None, &gateway.url);
     server.wait_until(22);
-    let (community, chair) = create_community(&server);
+    let (community, chair) = create_quiet_community(&server);
     send_test_message(&chair, &community);
     let text = server.raw_database().unwrap();
     assert!(!text.contains(PHONE) && !text.contains("测试短信"));

@@ -11,6 +11,7 @@ use crate::prelude::*;
 use crate::support::cluster::Database;
 use crate::support::database::{alter, count_rows};
 use crate::support::gateway::{Gateway, Reply};
+use crate::support::operator::stop_sms_alerts;
 
 /// Creates a community without a roll, where petitioners enter their own phone numbers.
 fn set_up(server: &Server) -> Community<'_> {
@@ -161,6 +162,7 @@ fn late_failure_reports_for_earlier_messages_do_not_count_as_an_outage(
     fixture: &Community<'_>,
     gateway: &Gateway,
 ) {
+    stop_sms_alerts(fixture.server);
     let send = |petitioners: Range<u32>| -> Vec<String> {
         fixture.ask_for_codes(petitioners.clone());
         let ids = petitioners.map(|_| gateway.next().id()).collect();
@@ -189,6 +191,8 @@ fn a_code_is_tried_twice_a_minute_while_the_gateway_is_down(
     fixture: &Community<'_>,
     gateway: &Gateway,
 ) {
+    stop_sms_alerts(fixture.server);
+
     // Fail more often than the six attempts that a notice is allowed.
     gateway.answers([502; 8].map(Reply::Status));
     fixture.ask_for_codes(0..1);
@@ -230,6 +234,7 @@ fn start_with_owner(gateway: &Gateway) -> (Server, String) {
     let server = Server::spawn_with(None, &["--sms-url", &gateway.url]);
     let roll = "楼栋,单元,房号,业主姓名,建筑面积,手机号\n1,1,101,王伟,90,13900000101\n";
     let path = Election::nominating_on(&server, roll).public("nominations/code");
+    stop_sms_alerts(&server);
     (server, path)
 }
 

@@ -24,8 +24,8 @@ fn read_doctor_and_log(options: &[&str]) -> [String; 2] {
 fn a_paper_voter_is_not_told_that_a_phone_vote_is_void() {
     let server = Server::on_sqlite();
     let desk = Desk::new(&server, 2, &[], 2);
-    server.wait_until(12);
     desk.votes(0);
+    server.wait_until(12);
 
     let text =
         wait_for_some("the confirmation", || list_sms_messages(&server, "13804310000").pop());

@@ -4,8 +4,14 @@ use std::fs;
 use std::io::Write as _;
 use std::process::Stdio;
 
+use crate::support::database::alter;
 use crate::support::process::isolated_command;
 use crate::support::server::{CommandOutput, Server, program};
+
+/// Removes the operators' phone numbers, so that no alert gets among the messages under test.
+pub(crate) fn stop_sms_alerts(server: &Server) {
+    alter(server, "UPDATE accounts SET phone = NULL WHERE operator");
+}
 
 /// Runs `yepiao admin` against the server's database. Returns the exit code and all output.
 pub(crate) fn admin(server: &Server, arguments: &[&str], input: &str) -> (i32, String) {

@@ -16,6 +16,7 @@ use crate::support::cluster::is_root;
 use crate::support::database::alter;
 use crate::support::exports::rows;
 use crate::support::gateway::{Gateway, Reply};
+use crate::support::operator::stop_sms_alerts;
 use crate::support::pictures::{PAPER, photo};
 
 const USAGE: &str = "/api/v1/system/usage";
@@ -59,6 +60,7 @@ fn find_failed_check(operator: &Person<'_>, subject: &str) -> Option<String> {
 fn open_poll(server: &Server, voters: u32) -> (Open<'_>, Person<'_>) {
     let login = server.operator().login;
     let mut open = Open::new(server, voters);
+    stop_sms_alerts(server);
     server.wait_until(10);
     open.poll.chair = server.sign_in(&open.poll.chair.login, PASSWORD);
     (open, server.sign_in(&login, PASSWORD))
@@ -159,6 +161,8 @@ fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server:
     let community = operator.create_community("湖光小区");
     let other = operator.create_community("南湖小区");
     let chair = operator.add_staff(&community, "chair");
+
+    stop_sms_alerts(server);
 
     // This limit allows two codes to manually entered numbers.
     set_limit(&operator, "sms_per_estate", None, Some(400));

@@ -27,7 +27,9 @@ fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
     assert!(codes(server, STAFF_PHONE).is_empty());
     let outbox = server.get("/api/test-outbox").ok(200);
     assert!(
-        outbox.as_array().unwrap().iter().all(|message| message["phone"] != STAFF_PHONE),
+        outbox.as_array().unwrap().iter().all(|message| {
+            message["phone"] != STAFF_PHONE || message["template"] == "claim_confirmed"
+        }),
         "{outbox}"
     );
 
