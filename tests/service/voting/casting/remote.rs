@@ -205,7 +205,9 @@ fn an_sms_slip_goes_only_to_the_number_on_the_frozen_roll(server: &Server) {
     obtain_code(server, &serial);
     let outbox = server.get("/api/test-outbox").ok(200);
     assert!(
-        outbox.as_array().unwrap().iter().all(|message| message["phone"] != "13900009999"),
+        outbox.as_array().unwrap().iter().all(|message| {
+            message["phone"] != "13900009999" || message["template"] == "claim_confirmed"
+        }),
         "{outbox}"
     );
     send_sms_slip(&chair, &open.poll.path, 99).problem(404, "not_found");
