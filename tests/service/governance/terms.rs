@@ -2,8 +2,8 @@
 //! `whole/` for the elections that begin a term.
 
 use crate::builders::polls::step;
-use crate::builders::terms::update_member;
 use crate::builders::rolls::{number, replace_roll};
+use crate::builders::terms::update_member;
 use crate::builders::terms::{current, day, file, member, names};
 use crate::builders::{SEVEN, TermCommunity, later, roll, rulings};
 use crate::prelude::*;

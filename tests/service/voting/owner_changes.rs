@@ -1,7 +1,7 @@
 //! Heirs, buyers and co-owners who appear after the roll was frozen, and what they are told.
 
 use crate::builders::notices::begun;
-use crate::builders::rolls::{number, set_owners};
+use crate::builders::rolls::{number, roll, set_owners};
 use crate::builders::{Browser, Desk, import_without_ids, read_list, rfc3339, take_over};
 use crate::prelude::*;
 use crate::support::pictures::photo;
@@ -104,6 +104,23 @@ impl<'s> StaffedPoll<'s> {
 
 fn reset_password<'s>(server: &'s Server, poll: &Announced<'_>, staff: &Person<'_>) -> Person<'s> {
     take_over(server, &poll.community, &poll.chair, staff)
+}
+
+fn a_sale_to_a_namesake_takes_the_vote_from_the_sellers_phone(server: &Server) {
+    let fixture = StaffedPoll::open(
+        server,
+        Announced::asking(server, &roll(1), &json!([matter("是否续聘物业")])),
+    );
+    let Announced { chair, community, .. } = &fixture.open.poll;
+    let read_levels = || fixture.open.begin(&fixture.open.voters[0]).ok(201)["levels"].take();
+    assert!(read_levels().as_array().unwrap().contains(&json!("sms")));
+
+    let buyer = json!([{ "name": "业主甲", "id_number": number(900) }]);
+    set_owners(chair, community, "101", &buyer);
+    let [change] = fixture.list_waiting().try_into().unwrap();
+    fixture.review(&fixture.member, &change, "approve").ok(204);
+
+    assert_eq!(read_levels(), json!(["witness"]));
 }
 
 fn a_new_owner_votes_once_a_second_person_has_approved(server: &Server) {
@@ -384,6 +401,7 @@ fn an_owner_is_checked_again_after_the_witness_reprints_a_slip(server: &Server) 
 }
 
 stories!(
+    a_sale_to_a_namesake_takes_the_vote_from_the_sellers_phone,
     a_new_owner_votes_once_a_second_person_has_approved,
     a_seller_is_flagged_and_then_loses_the_vote,
     a_ballot_cast_before_a_sale_stands,

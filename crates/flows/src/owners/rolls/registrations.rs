@@ -121,7 +121,7 @@ pub(super) fn is_same_person(one: &Owner, other: &Owner) -> bool {
     names_match && !numbers_differ
 }
 
-fn includes(owners: &[Owner], wanted: &Owner) -> bool {
+pub(super) fn includes(owners: &[Owner], wanted: &Owner) -> bool {
     owners.iter().any(|owner| is_same_person(owner, wanted))
 }
 

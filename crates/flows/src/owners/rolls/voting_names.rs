@@ -8,6 +8,8 @@ use yepiao_store::owners::{roll, roll_unit};
 
 use crate::base::expiry;
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
+use crate::owners::rolls::registrations::includes;
+use crate::owners::rolls::succession::normalized_name;
 use crate::{Context, Error, Result};
 
 impl UnitContent {
@@ -34,6 +36,8 @@ pub(crate) struct Renaming {
     /// `None` if the previous version did not have the unit.
     pub(crate) before: Option<Vec<String>>,
     pub(crate) after: Vec<String>,
+    /// The names that now belong to somebody with another ID number.
+    pub(crate) namesakes: Vec<String>,
 }
 
 /// Returns the units whose voting names were changed by the version with this number.
@@ -42,25 +46,37 @@ pub(crate) fn list_renamed(
     community: &CommunityId,
     number: i64,
 ) -> Result<HashMap<UnitAddress, Renaming>> {
-    let mut old_names = HashMap::new();
-    let mut new_names = Vec::new();
+    let mut old_contents = HashMap::new();
+    let mut new_units = Vec::new();
     for row in roll_unit::list_changed(ctx.conn, community, number)? {
-        let Unit { address, content } = Unit::open(ctx.vault, &row)?;
+        let unit = Unit::open(ctx.vault, &row)?;
         if row.since == number {
-            new_names.push((address, content.list_voting_names()));
+            new_units.push(unit);
         } else {
-            old_names.insert(address, content.list_voting_names());
+            old_contents.insert(unit.address, unit.content);
         }
     }
 
     let mut renamed = HashMap::new();
-    for (address, after) in new_names {
-        let before = old_names.remove(&address);
-        if before.as_ref() != Some(&after) {
-            renamed.insert(address, Renaming { before, after });
+    for Unit { address, content } in new_units {
+        let old = old_contents.remove(&address);
+        let before = old.as_ref().map(UnitContent::list_voting_names);
+        let after = content.list_voting_names();
+        let namesakes = old.map(|old| list_namesakes(&old, &content)).unwrap_or_default();
+
+        if before.as_ref() != Some(&after) || !namesakes.is_empty() {
+            renamed.insert(address, Renaming { before, after, namesakes });
         }
     }
     Ok(renamed)
+}
+
+fn list_namesakes(old: &UnitContent, new: &UnitContent) -> Vec<String> {
+    let newcomers = new.owners.iter().filter(|owner| !includes(&old.owners, owner));
+    let has_old_name = |owner: &&Owner| {
+        old.owners.iter().any(|old| normalized_name(old) == normalized_name(owner))
+    };
+    newcomers.filter(has_old_name).map(|owner| owner.name.clone()).collect()
 }
 
 /// Loads the units of `version` that the `other` version lacks, or has with different content.

@@ -216,7 +216,7 @@ impl Household {
         owners.apply(&units, &approved);
 
         let removals = approved.iter().filter(|change| !change.content.removed.is_empty());
-        if owners.has_lost_owner()
+        if (owners.has_lost_owner() || has_namesake(&approved))
             && let Some(at) = removals.filter_map(|change| change.row.reviewed_at).max()
             && self.has_ballot_before(ctx, at)?
         {
@@ -236,6 +236,10 @@ impl Household {
         };
         Ok(Timestamp::try_from(log::leaf(ctx, &self.poll_id, index)?.time)? < time)
     }
+}
+
+fn has_namesake(changes: &[OwnerChange]) -> bool {
+    changes.iter().any(|change| change.content.has_namesake())
 }
 
 /// Whether a vote has passed to other people since the roll was frozen.
@@ -289,7 +293,7 @@ impl ExpectedOwners {
         let names = choose_voters(&self.names, names_by_flat);
         let is_same =
             names.len() == self.names.len() && names.iter().all(|name| has_name(&self.names, name));
-        if !developer_remains && !is_same {
+        if !developer_remains && (!is_same || has_namesake(approved)) {
             self.names = names;
             self.representative = None;
             self.is_developer = false;

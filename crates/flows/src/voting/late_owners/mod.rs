@@ -55,6 +55,11 @@ impl ChangeContent {
         self.added.is_empty() && self.removed.is_empty()
     }
 
+    /// Whether an owner has sold to somebody with the same name.
+    pub(crate) fn has_namesake(&self) -> bool {
+        self.added.iter().any(|name| has_name(&self.removed, name))
+    }
+
     pub(crate) fn apply_to(&self, names: &mut Vec<String>) {
         names.retain(|name| !has_name(&self.removed, name) && !has_name(&self.added, name));
         names.extend_from_slice(&self.added);

@@ -116,6 +116,12 @@ fn propose(
             content.added.retain(|name| !has_name(before, name));
             content.removed.retain(|name| has_name(before, name));
         }
+        for name in &renaming.namesakes {
+            if has_name(&expected, name) && has_name(&renaming.after, name) {
+                content.added.push(name.clone());
+                content.removed.push(name.clone());
+            }
+        }
         if !content.is_empty() {
             rows.push(build_row(ctx, poll, unit.address, &content, edit)?);
         }
@@ -136,7 +142,10 @@ fn drop_undone_names(
 ) -> Result<()> {
     let original = change.content.clone();
     change.content.added.retain(|name| has_name(newest, name));
-    change.content.removed.retain(|name| !has_name(newest, name));
+    change
+        .content
+        .removed
+        .retain(|name| !has_name(newest, name) || has_name(&original.added, name));
     if change.content == original {
         return Ok(());
     }

@@ -46,6 +46,7 @@ const decide = (verdict: Verdict): Promise<void> =>
   <h2><slot>{{ t(TEXTS.heading) }}</slot></h2>
   <p v-if="review.added?.length"><b>{{ t(labelled(TEXTS.added, review.added.join('、'))) }}</b></p>
   <p v-if="review.removed?.length">{{ t(labelled(TEXTS.removed, review.removed.join('、'))) }}</p>
+  <p v-if="review.added?.some((name) => review.removed?.includes(name))">{{ t(TEXTS.namesake) }}</p>
   <template v-if="review.state === 'waiting' && mayDecide && !review.is_confirmed_by_caller">
     <p>{{ t(TEXTS.how) }}</p>
     <FormProblem :problem="problem" />

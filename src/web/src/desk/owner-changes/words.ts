@@ -35,6 +35,7 @@ export const TEXTS = {
   heading: bilingual('这位业主能参加这次投票吗？', 'May this owner vote in the current poll?'),
   added: bilingual('新业主', 'New owners'),
   removed: bilingual('不再是业主', 'Former owners'),
+  namesake: bilingual('姓名相同，证件号码不同。', 'The name is the same, but the ID number differs.'),
   how: bilingual(
     '请您亲自再看一遍证明。准予以后，票权和已经投出的票不变，公开页会写明房号和两位核对人；不准予的，系统会替新业主记一条异议。',
     'Check the documents yourself. If you approve, the public page lists the flat and both reviewers, and neither its weight nor a ballot already cast changes. If you decline, an objection is recorded for the new owner.',
