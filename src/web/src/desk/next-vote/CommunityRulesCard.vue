@@ -32,6 +32,8 @@ const save = (): Promise<void> =>
     <RuleChanges v-if="savedRulesQuery.value?.value.saved" :rules="savedRulesQuery.value.value" />
     <FormProblem :problem="problem" />
     <p v-for="(message, field) in wrong" :key="field" class="complaint">✗ {{ message }}</p>
-    <button type="button" class="button" :disabled="sending || !savedRulesQuery.value" @click="save">{{ t(TEXTS.saveRules) }}</button>
+    <button type="button" class="button" :disabled="sending || !savedRulesQuery.value" @click="save">
+      {{ t(TEXTS.saveRules) }}
+    </button>
   </section>
 </template>

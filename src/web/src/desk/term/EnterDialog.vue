@@ -33,7 +33,10 @@ async function linkOwnSeat(term: Term): Promise<void> {
   );
   if (!director || !session.me || replaces || !isInGroup(currentCommunity.value)) return;
 
-  const params = { path: { community, term: term.id, member: director.id }, header: { 'If-Match': `"${term.version}"` } };
+  const params = {
+    path: { community, term: term.id, member: director.id },
+    header: { 'If-Match': `"${term.version}"` },
+  };
   await api.PUT('/api/v1/communities/{community}/terms/{term}/members/{member}', {
     params,
     body: { name: director.name, account: session.me.id },
