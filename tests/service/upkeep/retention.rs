@@ -56,20 +56,26 @@ fn is_poll_due(chair: &Person<'_>, community: &str) -> bool {
 }
 
 /// The poll's frozen rules say three years, like those of a poll from before the city's were known.
-fn polls_in_changchun_and_jinan_are_kept_for_five_years(server: &Server) {
-    for place in ["jilin-changchun", "shandong-jinan"] {
-        let Announced { mut chair, community, .. } = cancelled_poll(server).poll;
-        let path = format!("/api/v1/communities/{community}");
-        let details = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": place });
-        chair.put(&path, &chair.get(&path).etag(), &details).ok(200);
+fn assert_kept_for_five_years(server: &Server, place: &str) {
+    let Announced { mut chair, community, .. } = cancelled_poll(server).poll;
+    let path = format!("/api/v1/communities/{community}");
+    let details = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": place });
+    chair.put(&path, &chair.get(&path).etag(), &details).ok(200);
 
-        wait_days(server, &mut chair, 3 * 365 - 45);
-        wait_for_timer(server, &mut chair, &community);
-        assert!(!is_poll_due(&chair, &community), "{place}");
+    wait_days(server, &mut chair, 3 * 365 - 45);
+    wait_for_timer(server, &mut chair, &community);
+    assert!(!is_poll_due(&chair, &community), "{place}");
 
-        wait_days(server, &mut chair, 2 * 365);
-        wait_for("the poll's erasure is announced", || is_poll_due(&chair, &community));
-    }
+    wait_days(server, &mut chair, 2 * 365);
+    wait_for("the poll's erasure is announced", || is_poll_due(&chair, &community));
+}
+
+fn a_poll_in_changchun_is_kept_for_five_years(server: &Server) {
+    assert_kept_for_five_years(server, "jilin-changchun");
+}
+
+fn a_poll_in_jinan_is_kept_for_five_years(server: &Server) {
+    assert_kept_for_five_years(server, "shandong-jinan");
 }
 
 /// A download token as 0.3.0 wrote it, with the demo's lookup key.
@@ -322,7 +328,8 @@ fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) 
 }
 
 stories!(
-    polls_in_changchun_and_jinan_are_kept_for_five_years,
+    a_poll_in_changchun_is_kept_for_five_years,
+    a_poll_in_jinan_is_kept_for_five_years,
     the_record_is_restricted_to_staff_and_owners_after_30_days,
     erasure_is_announced_first_and_skips_data_on_hold_or_in_use
 );

@@ -453,11 +453,12 @@ fn update_member(
     let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
         let mut stored_term = committee::lock_term(ctx, access, &path.term)?;
-        if stored_term.version != version? {
+        let version = version?;
+        let TermMemberUpdate { name, unit, account, .. } = body.read()?;
+        if stored_term.version != version {
             return Err(Error::from(Refusal::Stale).into());
         }
 
-        let TermMemberUpdate { name, unit, account, .. } = body.read()?;
         let new_member = NewMember { name, unit: unit.map(Into::into), office: Office::default() };
         let submission = terms::update_member(
             ctx,
