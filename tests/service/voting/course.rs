@@ -430,7 +430,7 @@ fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
     assert_eq!((poll["state"].as_str(), poll["id"] == before["id"]), (Some("draft"), false));
     assert_eq!(
         (&poll["title"], &poll["items"], &poll["rules"]),
-        (&before["title"], &before["items"], &before["rules"])
+        (&json!("首次业主大会（第2次）"), &before["items"], &before["rules"])
     );
     assert_eq!(poll["contact"]["name"], "王书记");
 
