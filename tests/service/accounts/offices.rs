@@ -351,11 +351,11 @@ fn a_committee_that_has_lost_most_of_its_members_needs_attention(server: &Server
         || staff.get(&format!("{}?state=attention", office.overview)).ok(200)["items"].take();
 
     for name in &members[3..] {
-        committee.record(&staff, "resigned", name).ok(200);
+        committee.record(&staff, "resigned", name).ok(201);
     }
     assert_eq!(list_flagged(), json!([]));
 
-    committee.record(&staff, "resigned", members[2]).ok(200);
+    committee.record(&staff, "resigned", members[2]).ok(201);
     assert_eq!(list_flagged()[0]["committee_problem"], "too_few_members");
 }
 

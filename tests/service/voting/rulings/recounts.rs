@@ -152,7 +152,7 @@ fn the_minutes_and_the_opening_record_name_the_tellers_of_both_counts(server: &S
     let chair = &open.poll.chair;
     let papers = format!("{}/papers", open.poll.path);
     let read_tellers = || {
-        let tellers = chair.get(&papers).ok(200)["tellers"].take();
+        let tellers = chair.get(&papers).ok(200)["entered"].take();
         [0, 1].map(|index| tellers[index]["name"].as_str().unwrap().to_owned()).join("、")
     };
     let first = read_tellers();
