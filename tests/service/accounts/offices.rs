@@ -2,7 +2,7 @@
 //! from chairs, and their community lists.
 
 use crate::builders::offices::{assign, create, invite, supervise, text};
-use crate::builders::terms::{TermCommunity, day, file};
+use crate::builders::terms::{day, file, member, term_body};
 use crate::builders::{OVERLAPPING, Raised, wait_days};
 use crate::prelude::*;
 use crate::support::database::alter;
@@ -343,20 +343,34 @@ fn the_overview_shows_which_communities_need_help_and_every_list_is_paginated(se
 fn a_committee_that_has_lost_most_of_its_members_needs_attention(server: &Server) {
     let (community, chair) = crate::builders::create_community(server);
     chair.import_roll(&community, file(&[]).as_bytes());
-    let members = ["张三", "李四", "王五", "赵六", "孙七"];
-    let committee = TermCommunity::new(server, &chair, &community, &members, &[], 900);
+    let mut members = ["张三", "李四", "王五", "赵六", "孙七"].map(|name| json!({ "name": name }));
+    members[0]["office"] = json!("director");
+    let terms = format!("/api/v1/communities/{community}/terms");
+    let term = chair.post(&terms, &term_body(server, -35..900, 5, &members)).ok(201);
+
     let office = supervise(server, &community);
     let staff = server.sign_in(&office.login, PASSWORD);
+    let resign = |name: &str| {
+        let event = json!({ "kind": "resigned", "member": member(&term, name)["id"] });
+        staff.post(&format!("{terms}/{}/events", text(&term["id"])), &event)
+    };
     let list_flagged =
         || staff.get(&format!("{}?state=attention", office.overview)).ok(200)["items"].take();
 
-    for name in &members[3..] {
-        committee.record(&staff, "resigned", name).ok(201);
+    for name in ["孙七", "赵六"] {
+        resign(name).ok(201);
     }
     assert_eq!(list_flagged(), json!([]));
 
-    committee.record(&staff, "resigned", members[2]).ok(201);
-    assert_eq!(list_flagged()[0]["committee_problem"], "too_few_members");
+    // A departure that leaves too few members needs a second person.
+    resign("王五").ok(202);
+    let proposals = format!("/api/v1/communities/{community}/term-proposals");
+    let proposal = text(&chair.get(&proposals).ok(200)["proposals"][0]["id"]);
+    chair.request("POST", &format!("{proposals}/{proposal}/confirm")).send().ok(204);
+
+    let flagged = list_flagged();
+    assert_eq!(flagged[0]["community"], community);
+    assert_eq!(flagged[0]["committee_problem"], "too_few_members");
 }
 
 stories!(

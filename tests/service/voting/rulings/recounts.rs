@@ -160,7 +160,8 @@ fn the_minutes_and_the_opening_record_name_the_tellers_of_both_counts(server: &S
     open.rule(desk.tellers.each_ref(), &recount());
     open.enter_totals(chair, &right).ok(200);
     chair.post(&format!("{papers}/begin-anew"), &json!({ "reason": "敲错了一个数" })).ok(200);
-    open.count_papers([chair, &desk.tellers[0]], &right);
+    let member = server.accept_invitation_as(&chair.invite(&open.poll.community, "member"), "周敏");
+    open.count_papers([&member, &desk.tellers[0]], &right);
     let second = read_tellers();
     assert_ne!(first, second);
 
