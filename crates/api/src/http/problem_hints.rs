@@ -443,9 +443,10 @@ const HINTS: &[(&[&str], Text)] = &[
         "Upload it to `PUT …/rulings/{ruling}/scan`.",
     ]),
     (&["record_not_public"], [
-        "业主可以用 `POST …/owner/code` 和 `POST …/owner/pass` 验证身份，再把得到的 `secret` 放在 `Yepiao-Secret` 请求头里。",
-        "Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the \
-         `secret` in the `Yepiao-Secret` header.",
+        "业主可以用 `POST …/public/communities/{community}/owner/code` 和 `POST …/public/communities/{community}/owner/pass` 验证身份，再把得到的 `secret` 放在 Yepiao-Secret 请求头里。",
+        "Owners can sign in with `POST …/public/communities/{community}/owner/code` and \
+         `POST …/public/communities/{community}/owner/pass`, and send the `secret` in the \
+         Yepiao-Secret header.",
     ]),
 ];
 
