@@ -32,7 +32,7 @@ enum_schemas!(
     voting::candidate_order::OrderRule as "CandidateOrderRule",
     voting::mandate::MandateKind,
     voting::nomination::NominationStatus,
-    voting::nomination::OriginKind as "NominationOrigin",
+    voting::nomination::OriginKind as "NominationOriginKind",
     voting::objection::ObjectionDecision,
     voting::objection::ObjectionTopic,
     voting::paper::CountMethod,

@@ -7,10 +7,10 @@ export interface OwnerInput {
   guardian: string;
   /** The name of the owner to replace, or empty to replace all owners. */
   insteadOf: string;
-  use: string;
+  use: Schema<'UnitUse'>;
   /** The area in m², as entered. */
   area: string;
-  areaBasis: string;
+  areaBasis: Schema<'AreaBasis'>;
 }
 
 export const EMPTY_OWNER: OwnerInput = {

@@ -138,7 +138,7 @@ function itemOf({
 
   const common = {
     ...wording,
-    subject: subject === RECALL ? COMMITTEE : subject,
+    subject: (subject === RECALL ? COMMITTEE : subject) as Schema<'ItemSubject'>,
     annexes: trimAnnexes(question.annexes),
     meaning: { company_decision: question.companyDecision, share_basis: question.shareBasis },
   };

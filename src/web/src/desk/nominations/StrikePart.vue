@@ -64,7 +64,7 @@ async function strike(key: Form['key']): Promise<void> {
 
   const body = {
     name: labels.value[candidate] ?? '',
-    cause: cause.value,
+    cause: cause.value as Schema<'StrikeCause'>,
     ...(reason.value.trim() && { reason: reason.value }),
   };
   const params = { path: { community, poll: poll.id, candidate } };

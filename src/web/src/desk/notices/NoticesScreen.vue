@@ -158,7 +158,7 @@ function describeStatus(notice: Notice): Bilingual {
 const linkOf = (notice: Notice): string => linkTo(`notices/${notice.id}`, community, poll);
 
 const { sending, problem, send } = useForm();
-const createDraft = (kind: string): Promise<void> =>
+const createDraft = (kind: Schema<'NoticeKind'>): Promise<void> =>
   send(async () => {
     const draft = await draftNotice(path, { kind });
     await router.push(linkOf(draft));

@@ -47,7 +47,7 @@ async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Pr
   return details.filter((notice) => !isReplaced(notice, digests));
 }
 
-async function findNotice(kind: string): Promise<string | undefined> {
+async function findNotice(kind: Schema<'NoticeKind'>): Promise<string | undefined> {
   const [{ items }, { warnings }] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } })),
     readTimeline(path),
@@ -74,7 +74,7 @@ const initialPath = router.currentRoute.value.path;
 const prefersRound = router.currentRoute.value.query['view'] === 'round';
 const redirectQuery = useQuery(async () => {
   const ids: string[] = [];
-  for (const kind of new Set(kinds.split(','))) {
+  for (const kind of new Set(kinds.split(',') as Schema<'NoticeKind'>[])) {
     const id = await findNotice(kind);
     if (id) ids.push(id);
   }

@@ -44,7 +44,7 @@ export function newAnswers(told?: Schema<'FormTold'>): Answers {
 const orNull = (text: string): string | null => text.trim() || null;
 
 export const toForm = (own: Answers): Schema<'NominationForm'> => ({
-  sex: own.sex,
+  sex: own.sex as Schema<'Sex'>,
   birth: readBirth(own.year, own.month),
   political_status: orNull(own.political),
   education: orNull(own.education),
