@@ -1,4 +1,5 @@
 /** The kinds of notice in chronological order, with the poll state in which each is due. */
+import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
 /** The states of a poll, in their order. */
@@ -17,7 +18,7 @@ const STATES = [
 ];
 
 export interface Kind {
-  readonly kind: string;
+  readonly kind: Schema<'NoticeKind'>;
   /** The first poll state in which the notice can be written. */
   readonly from: string;
   /** The last poll state in which the notice is on time. It defaults to `from`. */
