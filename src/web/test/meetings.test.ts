@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { computeVerdict, splitAgenda } from '../src/desk/meetings/meeting.ts';
 
-const ARTICLE = { basis: 'L', source: '《吉林省物业管理条例》第 49 条' };
+const ARTICLE = { basis: 'L' as const, source: '《吉林省物业管理条例》第 49 条' };
 
 it('empty lines are removed from a pasted agenda', () => {
   expect(splitAgenda('1. 修门禁\r\n\n 2、补种草坪\n3号楼漏水\n1.5 米的围栏')).toEqual([
