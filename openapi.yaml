@@ -8479,7 +8479,7 @@ paths:
                           type: string
                           description: The reference number that was given to the nominee.
                         origin:
-                          $ref: "#/components/schemas/NominationOrigin"
+                          $ref: "#/components/schemas/NominationOriginKind"
                         own_review:
                           $ref: "#/components/schemas/OwnReview"
                           description: |-
@@ -32641,7 +32641,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "410":
           description: |-
-            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the `secret` in the `Yepiao-Secret` header.
+            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/public/communities/{community}/owner/code` and `POST …/public/communities/{community}/owner/pass`, and send the `secret` in the Yepiao-Secret header.
             - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
@@ -32973,7 +32973,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the `secret` in the `Yepiao-Secret` header.
+            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/public/communities/{community}/owner/code` and `POST …/public/communities/{community}/owner/pass`, and send the `secret` in the Yepiao-Secret header.
             - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
@@ -45707,7 +45707,7 @@ components:
           type: string
           description: The reference number that was given to the nominee.
         origin:
-          $ref: "#/components/schemas/NominationOrigin"
+          $ref: "#/components/schemas/NominationOriginKind"
         own_review:
           $ref: "#/components/schemas/OwnReview"
           description: |-
@@ -45854,6 +45854,53 @@ components:
             The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only
             the nominee should have it.
     NominationOrigin:
+      oneOf:
+      - type: object
+        description: |-
+          A self-nomination (自荐) on paper. The staff member who records it has seen the nominee and
+          an identity document.
+        required:
+        - type
+        properties:
+          type:
+            type: string
+            enum:
+            - self_nominated
+      - type: object
+        description: Recommended by other owners (业主推荐).
+        required:
+        - voters
+        - type
+        properties:
+          type:
+            type: string
+            enum:
+            - owners
+          voters:
+            type: array
+            items:
+              type: integer
+              format: int32
+              minimum: 0
+            description: The recommending voters' numbers on the published roll, in ascending order.
+            maxItems: 1000
+      - type: object
+        description: Recommended by a neighbourhood committee or subdistrict office (居委会、街道推荐).
+        required:
+        - name
+        - type
+        properties:
+          name:
+            type: string
+            description: The name of the committee or office.
+            maxLength: 60
+            minLength: 1
+          type:
+            type: string
+            enum:
+            - body
+      description: The origin of a nomination.
+    NominationOriginKind:
       type: string
       enum:
       - self_nominated

@@ -16654,7 +16654,7 @@ export interface components {
             name?: string;
             /** @description The reference number that was given to the nominee. */
             number: string;
-            origin: components["schemas"]["NominationOrigin"];
+            origin: components["schemas"]["NominationOriginKind"];
             /**
              * @description Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
              *     nominee or recommended them. Present only in the list of nominations, and only until the
@@ -16750,8 +16750,23 @@ export interface components {
              */
             secret: string;
         };
+        /** @description The origin of a nomination. */
+        NominationOrigin: {
+            /** @enum {string} */
+            type: "self_nominated";
+        } | {
+            /** @enum {string} */
+            type: "owners";
+            /** @description The recommending voters' numbers on the published roll, in ascending order. */
+            voters: number[];
+        } | {
+            /** @description The name of the committee or office. */
+            name: string;
+            /** @enum {string} */
+            type: "body";
+        };
         /** @enum {string} */
-        NominationOrigin: "self_nominated" | "owners" | "body";
+        NominationOriginKind: "self_nominated" | "owners" | "body";
         /** @enum {string} */
         NominationRejectionReason: "not_an_owner" | "no_full_capacity" | "serves_property_company" | "owes_property_fee" | "owes_maintenance_fund" | "illegal_building" | "dishonest_or_convicted" | "untrue_statement" | "conflict_of_office" | "objection_upheld" | "local_rule";
         /** @enum {string} */
@@ -27893,7 +27908,7 @@ export interface operations {
                             name?: string;
                             /** @description The reference number that was given to the nominee. */
                             number: string;
-                            origin: components["schemas"]["NominationOrigin"];
+                            origin: components["schemas"]["NominationOriginKind"];
                             /**
                              * @description Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
                              *     nominee or recommended them. Present only in the list of nominations, and only until the
@@ -45354,7 +45369,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the `secret` in the `Yepiao-Secret` header.
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/public/communities/{community}/owner/code` and `POST …/public/communities/{community}/owner/pass`, and send the `secret` in the Yepiao-Secret header.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
@@ -45603,7 +45618,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/owner/code` and `POST …/owner/pass`, and send the `secret` in the `Yepiao-Secret` header.
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can sign in with `POST …/public/communities/{community}/owner/code` and `POST …/public/communities/{community}/owner/pass`, and send the `secret` in the Yepiao-Secret header.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {

@@ -4,6 +4,7 @@
 
 use serde_json::{Value, json};
 
+use crate::builders::rolls::set_owners;
 use crate::builders::nominations::id_number;
 use crate::support::server::{Person, Server};
 
@@ -140,6 +141,17 @@ pub(crate) struct MessyCommunity<'s> {
 }
 
 impl<'s> MessyCommunity<'s> {
+    /// Corrects the file's claim that 陈九 has died, so that every owner can vote.
+    pub(crate) fn with_everyone_alive(server: &'s Server) -> Self {
+        let community = Self::new(server);
+        let owners = json!([{ "name": "陈九", "is_deceased": false }]);
+        set_owners(&community.chair, &community.id, "2-1-102", &owners);
+
+        let versions = format!("/api/v1/communities/{}/roll/versions", community.id);
+        let newest = community.chair.get(&versions).ok(200)["items"][0]["id"].take();
+        Self { version: newest.as_str().unwrap().to_owned(), ..community }
+    }
+
     /// Creates the community and imports its roll, resolving every row that needs review.
     pub(crate) fn new(server: &'s Server) -> Self {
         let operator = server.operator();

@@ -74,7 +74,7 @@ pub(crate) fn elect_after_recount<'s>(
     wrong_winners: &'static [&'static str],
     after_publication: impl FnOnce(&Open<'_>),
 ) -> (Open<'s>, [Person<'s>; 2]) {
-    let community = MessyCommunity::new(server);
+    let community = MessyCommunity::with_everyone_alive(server);
     let logins = community.members.each_ref().map(|member| member.login.clone());
     let (poll, candidates) = announce_election(server, community, &[]);
     let mut voting = Voting::new(Open::of(server, poll), candidates);

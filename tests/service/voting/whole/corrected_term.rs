@@ -515,7 +515,7 @@ fn tally_tie(candidates: &[String], tied: [&str; 2]) -> Value {
 }
 
 fn a_revote_seats_nobody_if_a_recount_changes_who_is_tied(server: &Server) {
-    let community = MessyCommunity::new(server);
+    let community = MessyCommunity::with_everyone_alive(server);
     let version = json!(community.version);
     let logins = community.members.each_ref().map(|member| member.login.clone());
     let (poll, candidates) = announce_election(server, community, &[]);
