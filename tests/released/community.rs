@@ -12,6 +12,8 @@ use super::upgrade::opened;
 
 /// The only field whose wording may change. All other texts are compared, including encrypted ones.
 const WORDS: [&str; 1] = ["source"];
+/// Describes the service and not its data: the releases ran with SMS templates that lacked this one.
+const NOW_NOTIFIED: &str = "/tells_owner: was false, is true";
 
 /// An owner on the stored roll, in stairwell 1 of their building.
 struct Owner {
@@ -228,6 +230,7 @@ impl<'s> Community<'s> {
             };
             found.extend(differences.into_iter().map(|difference| format!("{path} {difference}")));
         }
+        found.retain(|difference| !difference.ends_with(NOW_NOTIFIED));
         assert!(found.is_empty(), "{}", found.join("\n"));
     }
 

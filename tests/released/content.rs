@@ -10,6 +10,13 @@ use diesel::{
 /// The table of applied migrations, which is the only one that is expected to gain rows.
 const MIGRATIONS: &str = "schema_migrations";
 
+/// `polls.meaning` without the one value that a migration fills in. See `first_meetings.rs`.
+const POLL_MEANING: &str = r#"REPLACE(
+    REPLACE(meaning, '"is_first_meeting":true', '"is_first_meeting":null'),
+    '{"is_first_meeting":null}',
+    '{}'
+)"#;
+
 pub(crate) enum Engine {
     Sqlite(SqliteConnection),
     Postgres(PgConnection),
@@ -54,7 +61,11 @@ impl Engine {
 
     /// Returns the given columns of every row as JSON.
     pub(crate) fn rows(&mut self, table: &str, columns: &[String]) -> QueryResult<Vec<String>> {
-        let columns = columns.join(", ");
+        let columns = columns.iter().map(|column| match (table, column.as_str()) {
+            ("polls", "meaning") => POLL_MEANING,
+            (_, column) => column,
+        });
+        let columns = columns.collect::<Vec<_>>().join(", ");
         let query = match self {
             Self::Sqlite(_) => format!("SELECT json_array({columns}) AS text FROM {table}"),
             Self::Postgres(_) => {

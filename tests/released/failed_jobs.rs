@@ -70,7 +70,7 @@ fn a_failed_timer_is_a_task_until_it_succeeds() {
     let service = Service::start_paused(&stored);
 
     let title = "Yepiao could not close voting";
-    assert_task_during_fault(&stored, &service, "log_leaves", 8 * DAY, title);
+    assert_task_during_fault(&stored, &service, "poll_steps", 8 * DAY, title);
 
     assert_eq!(Poll::new(&service, stored.folder()).state(), "closed");
 }

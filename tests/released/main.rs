@@ -24,6 +24,7 @@ mod counts;
 mod envelopes;
 mod erasure;
 mod failed_jobs;
+mod first_meetings;
 mod json_output;
 mod misdated;
 mod output;
@@ -70,6 +71,7 @@ use crate::ties::{
 use crate::upgrade::opened;
 use accounts::an_authenticator_app_still_guards_its_account;
 use community::governance_work_continues_after_an_upgrade;
+use first_meetings::only_an_unstated_first_meeting_is_taken_from_the_title;
 use misdated::{
     a_final_result_with_a_misdated_recount_stays_final, a_misdated_recount_gets_a_valid_record,
     a_stuck_count_finishes_and_can_be_recounted, a_stuck_log_only_grows,
@@ -111,6 +113,9 @@ fn a_poll_with_a_published_roll_can_proceed_to_voting(stored: &Stored) {
     poll.chair.post(&poll.path("opening"), &json!({}));
     let slips = poll.slips();
     assert_eq!(slips.len(), stored.release.voters);
+
+    let teller = poll.tellers[0].get("/api/v1/me")["id"].as_str().unwrap().to_owned();
+    poll.chair.send("PUT", &poll.path(&format!("staff/{teller}/roles/teller")), &[], b"");
 
     service.wait(16 * DAY + 60);
     poll.comes_to("open");
@@ -402,7 +407,11 @@ stories! {
     an_annulment_still_holds_and_can_be_revoked: "annulled",
 }
 
-stories! { c4c015ce7_draft, C4C015CE7: the_poll_elects_its_committee: "draft", }
+stories! {
+    c4c015ce7_draft, C4C015CE7:
+    the_poll_elects_its_committee: "draft",
+    only_an_unstated_first_meeting_is_taken_from_the_title: "draft",
+}
 stories! {
     c4c015ce7_roll_published, C4C015CE7:
     the_poll_elects_its_committee: "roll_published",

@@ -63,6 +63,7 @@ impl<'s> Community<'s> {
         let poll = Announced::of(server, self.chair, self.id, &self.roll_version, 0, items, &[]);
         let mut open = Open::of(server, poll);
         let teller = server.sign_in(&login, PASSWORD);
+        open.poll.office("PUT", &teller, "teller").ok(204);
         open.vote_in_favour(&teller, voters);
 
         open.count_and_publish();

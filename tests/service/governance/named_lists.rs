@@ -45,7 +45,7 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
         (&published["state"], &published["entitled"]),
         (&json!("open"), &counted(25, 185_620))
     );
-    assert_eq!(published["tells_owner"], false, "the first templates have no text for it");
+    assert_eq!(published["tells_owner"], true);
     chair.put(&community.path(&list), "\"2\"", &survey()).problem(409, "list_frozen");
     chair.request("DELETE", &community.path(&list)).send().problem(409, "list_frozen");
 

@@ -419,6 +419,9 @@ fn an_owner_is_notified_of_a_paper_signature_and_can_withdraw_it() {
     let pass = community.pass(&petition, &owner(102), &phone_of(102));
     assert_eq!(community.signature("GET", &petition, &pass).ok(200)["line"]["way"], "paper");
     assert_eq!(community.signature("DELETE", &petition, &pass).ok(200)["signed"], false);
-    assert_eq!(community.chair.get(&community.path("messages")).ok(200)["items"], json!([]));
+    let listed = community.chair.get(&community.path("messages")).ok(200);
+    assert!(
+        listed["items"].as_array().unwrap().iter().all(|one| one["template"] == "phone_changed")
+    );
     assert_eq!(list_sms_messages(&server, CHAIRS_PHONE), [""; 0]);
 }

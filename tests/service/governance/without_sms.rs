@@ -20,6 +20,13 @@ impl<'s> Witness<'s> {
         Self { person: inviter.add_staff(community, role), community: community.to_owned() }
     }
 
+    fn appoint(election: &Election<'s>) -> Self {
+        let witness = Self::invite(&election.chair, &election.community, "teller");
+        let role = format!("{}/staff/{}/roles/teller", election.path(), witness.person.id);
+        election.chair.request("PUT", &role).send().ok(204);
+        witness
+    }
+
     fn confirm(&self, request: &Value) -> Answer {
         let path = format!("/api/v1/communities/{}/check-requests/confirm", self.community);
         self.person.post(&path, &json!({ "serial": request["serial"] }))
@@ -48,7 +55,7 @@ fn get(server: &Server, path: &str, pass: &str) -> Answer {
 
 fn a_check_withdraws_an_objection_only_on_the_phone_that_raised_it(server: &Server) {
     let election = Election::nominating(server);
-    let teller = Witness::invite(&election.chair, &election.community, "teller");
+    let teller = Witness::appoint(&election);
     let [phone, tellers_phone] = [(); 2].map(|()| Browser::new(server, &election.community));
     let who = json!({ "unit": unit("106"), "name": "赵六" });
 
@@ -85,7 +92,7 @@ fn a_checked_owner_keeps_her_issues_when_her_id_number_is_added(server: &Server)
 
 fn a_witness_cannot_nominate_an_owner_through_a_check(server: &Server) {
     let election = Election::nominating(server);
-    let teller = Witness::invite(&election.chair, &election.community, "teller");
+    let teller = Witness::appoint(&election);
     let phone = Browser::new(server, &election.community);
     let pass = teller.check(&phone, &json!({ "unit": unit("106"), "name": "赵六" }));
 

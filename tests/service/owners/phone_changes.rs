@@ -128,7 +128,7 @@ fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Ser
             .filter(|(_, pass)| fixture.read_own_response(pass).status == 401)
             .map(|(room, _)| room)
     };
-    let not_notified = json!({ "owners": 1, "told": 0 });
+    let [notified, not_notified] = [1, 0].map(|told| json!({ "owners": 1, "told": told }));
 
     // Reimporting the file, re-entering the number or correcting an ID number with the same
     // phone is not a phone change.
@@ -178,11 +178,11 @@ fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Ser
     assert_eq!(
         fixture.list_logged(),
         [
-            json!(["roll.phones_changed", null, not_notified]),
-            json!(["roll_unit.phone_changed", "3-1-102", not_notified]),
-            json!(["roll_unit.phone_changed", "3-1-102", not_notified]),
-            json!(["claim.phone_changed", "3-1-103", not_notified]),
-            json!(["roll_unit.phone_changed", "3-1-104", not_notified]),
+            json!(["roll.phones_changed", null, notified]),
+            json!(["roll_unit.phone_changed", "3-1-102", notified]),
+            json!(["roll_unit.phone_changed", "3-1-102", notified]),
+            json!(["claim.phone_changed", "3-1-103", notified]),
+            json!(["roll_unit.phone_changed", "3-1-104", notified]),
             json!(["roll.phones_changed", null, not_notified]),
         ]
     );

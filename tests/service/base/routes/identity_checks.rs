@@ -53,20 +53,20 @@ pub(super) const TABLE: &[RouteCase] = &[
         path: "/api/v1/communities/{community}/check-requests/look",
         who: Roles(&["teller", "canvasser", "supervisor"]),
         body: |_| json!({ "serial": "582047193366" }),
-        status: 410,
+        status: 403,
     },
     RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/check-requests/confirm",
         who: Roles(&["teller", "canvasser", "supervisor"]),
         body: |_| json!({ "serial": "582047193366" }),
-        status: 410,
+        status: 403,
     },
     RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/check-requests/decline",
         who: Roles(&["teller", "canvasser", "supervisor"]),
         body: |_| json!({ "serial": "582047193366" }),
-        status: 410,
+        status: 403,
     },
 ];

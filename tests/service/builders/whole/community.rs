@@ -4,8 +4,8 @@
 
 use serde_json::{Value, json};
 
-use crate::builders::rolls::set_owners;
 use crate::builders::nominations::id_number;
+use crate::builders::rolls::set_owners;
 use crate::support::server::{Person, Server};
 
 /// The developer's registered name and unified social credit code.

@@ -1,6 +1,5 @@
 //! Tests of a paper election in which two candidates tie for the only alternate's place.
 
-use super::{raise_objection, uphold};
 use crate::builders::committee_elections::{OWNERS, VOTES, open_election, wait_for_term};
 use crate::builders::notices::begun;
 use crate::builders::rulings::{rule, sign_in_members};
@@ -83,7 +82,7 @@ fn a_recount_that_changes_the_tie_needs_a_new_notice_and_a_new_draw(server: &Ser
     let draw = json!({ "source": "双色球开奖号码", "seed_from": later(open.poll.waited, 1) });
     chair.post(&path, &draw).ok(201);
 
-    uphold(&open, &raise_objection(&open, "result", 0));
+    open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
     rule(
         &open,
         &json!({ "kind": "recount", "reason": "两行抄反了", "witnesses": ["彭建", "蔡金"] }),
