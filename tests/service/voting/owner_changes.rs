@@ -39,6 +39,25 @@ impl<'s> StaffedPoll<'s> {
         Self { open, member, teller }
     }
 
+    /// Opens a poll whose only voter is 业主甲, with ID number 0, a phone and these flats.
+    fn with_one_owner(server: &'s Server, rooms: &[&str]) -> Self {
+        let file = roll(1);
+        let (heading, row) = file.split_once('\n').unwrap();
+        let rows: String = rooms.iter().map(|room| row.replacen("101", room, 1)).collect();
+        let items = json!([matter("是否续聘物业")]);
+        Self::open(server, Announced::asking(server, &format!("{heading}\n{rows}"), &items))
+    }
+
+    fn set_id_number(&self, room: &str, id: u32) {
+        let owners = json!([{ "name": "业主甲", "id_number": number(id) }]);
+        set_owners(&self.open.poll.chair, &self.open.poll.community, room, &owners);
+    }
+
+    fn accepts_sms_code(&self) -> bool {
+        let session = self.open.begin(&self.open.voters[0]).ok(201);
+        session["levels"].as_array().unwrap().contains(&json!("sms"))
+    }
+
     fn rename(&self, room: &str, names: &[&str]) {
         let owners: Value = names.iter().map(|name| json!({ "name": name })).collect();
         set_owners(&self.open.poll.chair, &self.open.poll.community, room, &owners);
@@ -106,21 +125,37 @@ fn reset_password<'s>(server: &'s Server, poll: &Announced<'_>, staff: &Person<'
     take_over(server, &poll.community, &poll.chair, staff)
 }
 
-fn a_sale_to_a_namesake_takes_the_vote_from_the_sellers_phone(server: &Server) {
-    let fixture = StaffedPoll::open(
-        server,
-        Announced::asking(server, &roll(1), &json!([matter("是否续聘物业")])),
-    );
-    let Announced { chair, community, .. } = &fixture.open.poll;
-    let read_levels = || fixture.open.begin(&fixture.open.voters[0]).ok(201)["levels"].take();
-    assert!(read_levels().as_array().unwrap().contains(&json!("sms")));
+fn a_sale_to_a_namesake_takes_the_vote_from_the_seller(server: &Server) {
+    let fixture = StaffedPoll::with_one_owner(server, &["101"]);
+    let open = &fixture.open;
+    assert!(fixture.accepts_sms_code());
 
-    let buyer = json!([{ "name": "业主甲", "id_number": number(900) }]);
-    set_owners(chair, community, "101", &buyer);
-    let [change] = fixture.list_waiting().try_into().unwrap();
-    fixture.review(&fixture.member, &change, "approve").ok(204);
+    fixture.set_id_number("101", 900);
+    let token = open.token(&fixture.teller, &open.voters[0]);
+    let buyer = fixture.check("101", "业主甲");
+    fixture.assert_hindered(&buyer, 0, 409, "owner_change_pending");
 
-    assert_eq!(read_levels(), json!(["witness"]));
+    fixture.approve_all();
+    assert!(!fixture.accepts_sms_code());
+    open.cast(&token, &open.ballot(&open.voters[0], 0, 1), None).problem(401, "cast_session_ended");
+    fixture.assert_votes(&buyer, 0);
+}
+
+fn an_owner_keeps_her_phone_vote_until_namesakes_have_all_her_flats(server: &Server) {
+    let fixture = StaffedPoll::with_one_owner(server, &["101", "102"]);
+
+    // A mistyped ID number is corrected.
+    fixture.set_id_number("101", 900);
+    fixture.set_id_number("101", 0);
+    assert_eq!(fixture.list_waiting(), [] as [Value; 0]);
+
+    fixture.set_id_number("101", 900);
+    fixture.approve_all();
+    assert!(fixture.accepts_sms_code());
+
+    fixture.set_id_number("102", 900);
+    fixture.approve_all();
+    assert!(!fixture.accepts_sms_code());
 }
 
 fn a_new_owner_votes_once_a_second_person_has_approved(server: &Server) {
@@ -401,7 +436,8 @@ fn an_owner_is_checked_again_after_the_witness_reprints_a_slip(server: &Server) 
 }
 
 stories!(
-    a_sale_to_a_namesake_takes_the_vote_from_the_sellers_phone,
+    a_sale_to_a_namesake_takes_the_vote_from_the_seller,
+    an_owner_keeps_her_phone_vote_until_namesakes_have_all_her_flats,
     a_new_owner_votes_once_a_second_person_has_approved,
     a_seller_is_flagged_and_then_loses_the_vote,
     a_ballot_cast_before_a_sale_stands,

@@ -26,6 +26,10 @@ impl UnitContent {
         owners.map(|owner| owner.name.clone()).collect()
     }
 
+    pub(crate) fn has_owner(&self, owner: &Owner) -> bool {
+        includes(&self.owners, owner)
+    }
+
     pub(crate) fn awaits_heir(&self) -> bool {
         self.developer.is_none() && self.owners.iter().any(Owner::has_left_vote_to_heirs)
     }
@@ -36,8 +40,8 @@ pub(crate) struct Renaming {
     /// `None` if the previous version did not have the unit.
     pub(crate) before: Option<Vec<String>>,
     pub(crate) after: Vec<String>,
-    /// The names that now belong to somebody with another ID number.
-    pub(crate) namesakes: Vec<String>,
+    /// The owners who replaced somebody with the same name and another ID number.
+    pub(crate) namesakes: Vec<Owner>,
 }
 
 /// Returns the units whose voting names were changed by the version with this number.
@@ -71,12 +75,12 @@ pub(crate) fn list_renamed(
     Ok(renamed)
 }
 
-fn list_namesakes(old: &UnitContent, new: &UnitContent) -> Vec<String> {
-    let newcomers = new.owners.iter().filter(|owner| !includes(&old.owners, owner));
-    let has_old_name = |owner: &&Owner| {
-        old.owners.iter().any(|old| normalized_name(old) == normalized_name(owner))
-    };
-    newcomers.filter(has_old_name).map(|owner| owner.name.clone()).collect()
+fn list_namesakes(old: &UnitContent, new: &UnitContent) -> Vec<Owner> {
+    let sellers = old.owners.iter().filter(|owner| !new.has_owner(owner));
+    let names: Vec<_> = sellers.map(normalized_name).collect();
+
+    let buyers = new.owners.iter().filter(|owner| !old.has_owner(owner));
+    buyers.filter(|owner| names.contains(&normalized_name(owner))).cloned().collect()
 }
 
 /// Loads the units of `version` that the `other` version lacks, or has with different content.

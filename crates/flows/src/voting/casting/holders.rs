@@ -206,6 +206,7 @@ impl Household {
             frozen,
             waiting,
             unit_owners: Vec::new(),
+            namesakes: Vec::new(),
             succession: Succession::Unchanged,
         };
         if approved.is_empty() {
@@ -216,7 +217,7 @@ impl Household {
         owners.apply(&units, &approved);
 
         let removals = approved.iter().filter(|change| !change.content.removed.is_empty());
-        if (owners.has_lost_owner() || has_namesake(&approved))
+        if owners.has_lost_owner()
             && let Some(at) = removals.filter_map(|change| change.row.reviewed_at).max()
             && self.has_ballot_before(ctx, at)?
         {
@@ -236,10 +237,6 @@ impl Household {
         };
         Ok(Timestamp::try_from(log::leaf(ctx, &self.poll_id, index)?.time)? < time)
     }
-}
-
-fn has_namesake(changes: &[OwnerChange]) -> bool {
-    changes.iter().any(|change| change.content.has_namesake())
 }
 
 /// Whether a vote has passed to other people since the roll was frozen.
@@ -264,6 +261,8 @@ pub struct ExpectedOwners {
     waiting: Vec<OwnerChange>,
     /// After a change, everybody who owns at least one of the household's units.
     unit_owners: Vec<String>,
+    /// Those of `names` that have passed to a namesake in every flat.
+    namesakes: Vec<String>,
     succession: Succession,
 }
 
@@ -275,17 +274,22 @@ impl ExpectedOwners {
         let has_flat = units.iter().any(is_flat);
 
         let mut names_by_flat = Vec::new();
+        let mut not_replaced = Vec::new();
         let mut developer_remains = false;
         for unit in units {
             let original = unit.content.list_voting_names();
             let mut names = original.clone();
+            let mut replaced = Vec::new();
             for change in approved.iter().filter(|change| change.row.address() == unit.address) {
                 change.content.apply_to(&mut names);
+                replaced.extend(names.iter().filter(|name| change.content.replaces(name)).cloned());
             }
 
             self.unit_owners.extend_from_slice(&names);
             developer_remains |= unit.content.developer.is_some() && names == original;
             if is_flat(unit) || !has_flat {
+                not_replaced
+                    .extend(names.iter().filter(|name| !has_name(&replaced, name)).cloned());
                 names_by_flat.push(names);
             }
         }
@@ -293,8 +297,11 @@ impl ExpectedOwners {
         let names = choose_voters(&self.names, names_by_flat);
         let is_same =
             names.len() == self.names.len() && names.iter().all(|name| has_name(&self.names, name));
-        if !developer_remains && (!is_same || has_namesake(approved)) {
+        let mut namesakes = names.clone();
+        namesakes.retain(|name| !has_name(&not_replaced, name));
+        if !developer_remains && (!is_same || !namesakes.is_empty()) {
             self.names = names;
+            self.namesakes = namesakes;
             self.representative = None;
             self.is_developer = false;
             self.succession = Succession::Changed;
@@ -302,7 +309,13 @@ impl ExpectedOwners {
     }
 
     fn has_lost_owner(&self) -> bool {
-        self.frozen.list_voting_names().iter().any(|name| !has_name(&self.names, name))
+        let has_left = |name: &String| !has_name(&self.names, name) || self.is_namesake(name);
+        self.frozen.list_voting_names().iter().any(has_left)
+    }
+
+    /// Whether the voter with this name is not the one on the frozen roll.
+    pub(crate) fn is_namesake(&self, name: &str) -> bool {
+        has_name(&self.namesakes, name)
     }
 
     pub(crate) fn has_changed(&self) -> bool {
@@ -340,7 +353,8 @@ impl ExpectedOwners {
 
     /// Refuses unless the person with this name may cast the ballot by themselves.
     pub(crate) fn check_person(&self, name: &str) -> Result<(), Refusal> {
-        if has_name(&self.names, name) {
+        let is_in_doubt = self.waiting.iter().any(|change| change.content.replaces(name));
+        if has_name(&self.names, name) && !is_in_doubt {
             if self.is_developer { Err(Refusal::WitnessOnly) } else { self.check_may_vote() }
         } else if self.waiting.iter().any(|change| has_name(&change.content.added, name)) {
             Err(Refusal::OwnerChangePending)

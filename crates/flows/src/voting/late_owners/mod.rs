@@ -55,9 +55,9 @@ impl ChangeContent {
         self.added.is_empty() && self.removed.is_empty()
     }
 
-    /// Whether an owner has sold to somebody with the same name.
-    pub(crate) fn has_namesake(&self) -> bool {
-        self.added.iter().any(|name| has_name(&self.removed, name))
+    /// Whether the owner with this name has sold to a namesake.
+    pub(crate) fn replaces(&self, name: &str) -> bool {
+        has_name(&self.added, name) && has_name(&self.removed, name)
     }
 
     pub(crate) fn apply_to(&self, names: &mut Vec<String>) {

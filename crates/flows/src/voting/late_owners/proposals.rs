@@ -103,9 +103,11 @@ fn propose(
     for unit in list_voting_units(ctx, poll, &addresses)? {
         let Some(renaming) = renamed.get(&unit.address) else { continue };
         let mut expected = unit.content.list_voting_names();
-        for mut change in earlier.remove(&unit.address).unwrap_or_default() {
+        let changes = earlier.remove(&unit.address).unwrap_or_default();
+        let [buyers, restored] = split_namesakes(&unit, &changes, renaming);
+        for mut change in changes {
             if change.is_waiting() {
-                drop_undone_names(ctx, &mut change, &renaming.after)?;
+                drop_undone_names(ctx, &mut change, &renaming.after, &restored)?;
             }
             change.content.apply_to(&mut expected);
         }
@@ -116,10 +118,10 @@ fn propose(
             content.added.retain(|name| !has_name(before, name));
             content.removed.retain(|name| has_name(before, name));
         }
-        for name in &renaming.namesakes {
-            if has_name(&expected, name) && has_name(&renaming.after, name) {
+        for name in buyers {
+            if has_name(&expected, &name) && has_name(&renaming.after, &name) {
                 content.added.push(name.clone());
-                content.removed.push(name.clone());
+                content.removed.push(name);
             }
         }
         if !content.is_empty() {
@@ -133,19 +135,37 @@ fn propose(
     Ok(())
 }
 
+/// Returns the names of an edit's namesakes who are buyers, and of those who are the frozen owner
+/// again, as after a mistyped ID number.
+fn split_namesakes(
+    frozen: &Unit,
+    changes: &[OwnerChange],
+    renaming: &voting_names::Renaming,
+) -> [Vec<String>; 2] {
+    let has_left = |name: &str| {
+        changes.iter().any(|change| !change.is_waiting() && has_name(&change.content.removed, name))
+    };
+
+    let [mut buyers, mut restored] = [Vec::new(), Vec::new()];
+    for owner in &renaming.namesakes {
+        let is_restored = frozen.content.has_owner(owner) && !has_left(&owner.name);
+        if is_restored { &mut restored } else { &mut buyers }.push(owner.name.clone());
+    }
+    [buyers, restored]
+}
+
 /// Removes the parts of a waiting change that the newest roll has undone. What remains gets a new
 /// id, so that nobody approves it from an outdated screen.
 fn drop_undone_names(
     ctx: &mut Context<'_>,
     change: &mut OwnerChange,
     newest: &[String],
+    restored: &[String],
 ) -> Result<()> {
     let original = change.content.clone();
-    change.content.added.retain(|name| has_name(newest, name));
-    change
-        .content
-        .removed
-        .retain(|name| !has_name(newest, name) || has_name(&original.added, name));
+    let ChangeContent { added, removed, .. } = &mut change.content;
+    added.retain(|name| has_name(newest, name) && !has_name(restored, name));
+    removed.retain(|name| !has_name(newest, name) || has_name(added, name));
     if change.content == original {
         return Ok(());
     }

@@ -145,7 +145,11 @@ fn approve(
     change.save(ctx)?;
 
     let after = household.load_expected_owners(ctx)?;
-    let Some(number) = household.number().filter(|_| after.names != before.names) else {
+    let has_former_owner = before.names.iter().any(|name| {
+        !has_name(&after.names, name) || (change.content.replaces(name) && after.is_namesake(name))
+    });
+    let has_changed = has_former_owner || after.names != before.names;
+    let Some(number) = household.number().filter(|_| has_changed) else {
         return Ok(());
     };
 
@@ -155,7 +159,7 @@ fn approve(
     voter::set_masked_name(ctx.conn, poll_id, number, &after.shown_name())?;
 
     // A former owner must not vote through an open session or a proxy.
-    if before.names.iter().any(|name| !has_name(&after.names, name)) {
+    if has_former_owner {
         cast_session::delete_by_voter(ctx.conn, poll_id, number)?;
         if let Some(row) = mandate::find_by_voter(ctx.conn, poll_id, number)? {
             mandate::withdraw(ctx.conn, &row.id, ctx.now)?;
