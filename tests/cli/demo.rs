@@ -139,8 +139,8 @@ impl Demo {
         assert_eq!(photos.collect::<BTreeSet<_>>().len(), 9, "{poll}");
 
         let listed = self.json("api/v1/public/polls");
-        let second = self
-            .json(&format!("api/v1/public/polls/{}", listed["items"][1]["id"].as_str().unwrap()));
+        let other = items(&listed["items"]).iter().find(|other| other["id"] != poll["id"]).unwrap();
+        let second = self.json(&format!("api/v1/public/polls/{}", other["id"].as_str().unwrap()));
         assert_eq!(
             (&second["state"], items(&second["items"][0]["offers"]).len()),
             (&json!("announced"), 3),
@@ -474,7 +474,7 @@ fn tour_reaches_the_result_and_restarts_despite_visitor_changes() {
     demo.reaches("restart", "voting");
     let polls = demo.json("api/v1/public/polls");
     assert!(
-        items(&polls["items"]).len() == 3
+        items(&polls["items"]).len() == 2
             && items(&polls["items"]).iter().all(|poll| poll["id"] != first),
         "{polls}"
     );
