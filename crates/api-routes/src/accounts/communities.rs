@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::body::deserialize_nullable;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, Body, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PendingAnswer, QueryParams,
@@ -67,13 +68,6 @@ pub(crate) struct CommunityBody {
     /// Send `true` once somebody has read what the place allows. This ends the `check_place` task.
     #[serde(default)]
     place_checked: bool,
-}
-
-/// Distinguishes a field that is `null` from one that is missing.
-pub(crate) fn deserialize_nullable<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(
-    value: D,
-) -> Result<Option<Option<T>>, D::Error> {
-    Option::deserialize(value).map(Some)
 }
 
 /// A community.

@@ -42,6 +42,13 @@ const fn receive_timeout(max_bytes: usize) -> Duration {
 #[schema(value_type = Value)]
 pub struct IgnoredField(IgnoredAny);
 
+/// Distinguishes a field that is `null` from one that is missing.
+pub fn deserialize_nullable<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(
+    value: D,
+) -> Result<Option<Option<T>>, D::Error> {
+    Option::deserialize(value).map(Some)
+}
+
 /// A request body of at most `MAX` bytes, expected to contain a `T`. Extraction fails only if the
 /// connection fails. Other errors are reported after the access check, so that unauthorized callers
 /// cannot learn what a route accepts.

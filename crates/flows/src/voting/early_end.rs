@@ -13,7 +13,7 @@ use yepiao_store::voting::{log as logs, poll};
 use crate::accounts::audit::Action;
 use crate::voting::log;
 use crate::voting::memos::{self, MemoContent};
-use crate::voting::paper::{closing, seals};
+use crate::voting::paper::seals;
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{Context, OptionExt, Result};
 
@@ -57,7 +57,7 @@ pub(crate) fn record(ctx: &mut Context<'_>, by: &AccountId) -> Result<()> {
 /// Reopens the poll unless a box is sealed or its log has passed the end of voting. A log's times
 /// never go back, so it would reject every further ballot as late.
 fn try_reopen(ctx: &mut Context<'_>, by: &AccountId, poll: &mut LockedPoll) -> Result<bool> {
-    if !closing::awaits_envelopes(ctx, poll)? || seals::has_seals(ctx, poll)? {
+    if !poll.awaits_envelopes(ctx)? || seals::has_seals(ctx, poll)? {
         return Ok(false);
     }
 

@@ -12,6 +12,7 @@ mod voters;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::background::counting::readers;
+use yepiao_api::http::body::deserialize_nullable;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{
@@ -25,8 +26,6 @@ use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::opening::Opening as Row;
 use yepiao_store::voting::timer::TimerAction;
-
-use crate::accounts::communities::deserialize_nullable;
 
 /// The chair's settings for opening the voting.
 #[derive(Deserialize, ToSchema)]

@@ -62,7 +62,7 @@ pub fn begin(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
     if poll.phase() != Phase::Closed || count::find(ctx.conn, id)?.is_some() {
         return Ok(false);
     }
-    if paper::closing::awaits_envelopes(ctx, &poll)? || !paper::is_ready(ctx, &poll)? {
+    if poll.awaits_envelopes(ctx)? || !paper::is_ready(ctx, &poll)? {
         return Ok(false);
     }
 

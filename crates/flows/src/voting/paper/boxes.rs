@@ -59,7 +59,7 @@ pub fn record(
         return Err(fields::invalid_field("opened_at", "unknown", messages));
     }
 
-    if closing::awaits_envelopes(ctx, poll)? {
+    if poll.awaits_envelopes(ctx)? {
         let balances = balance::list(ctx, poll)?;
         if let Some(obstacle) = balance::find_obstacle(ctx, poll, &balances)? {
             return Err(obstacle.into());

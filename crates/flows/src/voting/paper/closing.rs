@@ -23,21 +23,15 @@ pub(crate) fn must_delay_close(ctx: &mut Context<'_>, poll: &Poll) -> Result<boo
     Ok(balance::has_unfinished_papers(ctx, poll)? || disputes::has_proposals(ctx, poll)?)
 }
 
-/// Whether voting has ended and envelopes can still be entered.
-pub(crate) fn awaits_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(poll.phase() == Phase::Closed
-        && logs::by_poll(ctx.conn, &poll.row.id)?.is_some_and(|log| log.closed_at.is_none()))
-}
-
 /// When the envelopes are due, if the log's `close` entry is still waiting for them.
 pub fn envelope_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Timestamp>> {
-    let is_waiting = awaits_envelopes(ctx, poll)?;
+    let is_waiting = poll.awaits_envelopes(ctx)?;
     Ok(poll.ends_at().filter(|_| is_waiting).map(|ends| ends + GRACE_PERIOD))
 }
 
 /// Whether envelopes can be entered, during voting or after it.
 pub(super) fn accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(poll.phase() == Phase::Open || awaits_envelopes(ctx, poll)?)
+    Ok(poll.phase() == Phase::Open || poll.awaits_envelopes(ctx)?)
 }
 
 pub(super) fn check_accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {

@@ -16,8 +16,8 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::{column, fields};
 use crate::voting::paper::counters::Counters;
+use crate::voting::paper::recount;
 use crate::voting::paper::state::{PaperProgress, count_papers_by_state, state};
-use crate::voting::paper::{closing, recount};
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::{mandates, opening, secrecy};
 use crate::{CommunityAccess, Context, Error, InvalidField, Refusal, Result};
@@ -126,7 +126,7 @@ pub fn submit_tally(
     method: CountMethod,
 ) -> Result<PaperProgress> {
     let caller = recount::check_counter(ctx, access, poll)?;
-    if closing::awaits_envelopes(ctx, poll)? {
+    if poll.awaits_envelopes(ctx)? {
         return Err(Refusal::BoxesNotOpened.into());
     }
 

@@ -215,7 +215,7 @@ pub fn receive(
     let is_closing = poll.phase() == Phase::Open
         && is_late(poll, ctx.now)
         && closing::must_delay_close(ctx, poll)?;
-    if is_closing || closing::awaits_envelopes(ctx, poll)? {
+    if is_closing || poll.awaits_envelopes(ctx)? {
         return Err(Refusal::EnterByTwo.into());
     }
 

@@ -21,7 +21,7 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, record_return,
 };
-use crate::voting::paper::{MAX_ACTS, box_corrections, check_teller_or_chair, closing, pending};
+use crate::voting::paper::{MAX_ACTS, box_corrections, check_teller_or_chair, pending};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::team::pairs::Act;
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
@@ -399,9 +399,5 @@ pub fn receive(
 
 /// Checks that voting has ended and the log still waits for envelopes.
 fn check_boxes_awaited(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    if closing::awaits_envelopes(ctx, poll)? {
-        Ok(())
-    } else {
-        Err(Refusal::BoxesNotAwaited.into())
-    }
+    if poll.awaits_envelopes(ctx)? { Ok(()) } else { Err(Refusal::BoxesNotAwaited.into()) }
 }

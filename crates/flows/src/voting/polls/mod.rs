@@ -179,6 +179,13 @@ impl<'a> From<&'a Poll> for Entity<'a> {
 }
 
 impl Poll {
+    /// Whether voting has ended and envelopes can still be entered.
+    pub(crate) fn awaits_envelopes(&self, ctx: &mut Context<'_>) -> Result<bool> {
+        Ok(self.phase() == Phase::Closed
+            && yepiao_store::voting::log::by_poll(ctx.conn, &self.row.id)?
+                .is_some_and(|log| log.closed_at.is_none()))
+    }
+
     /// Builds a poll from its row alone, without loading related data.
     pub fn from_row(mut row: Row) -> Result<Self> {
         let course: Course = column::from_json("polls.course", &row.course)?;
@@ -647,7 +654,7 @@ fn transition(
     // envelopes, `closed` waits too, so that a poll which a wrong clock has closed can reopen.
     if poll.course.opening().is_some()
         && let Some(state) = poll.phase().logged()
-        && !super::paper::closing::awaits_envelopes(ctx, poll)?
+        && !poll.awaits_envelopes(ctx)?
     {
         let reason = action.reason().map(str::to_owned);
         log::append(ctx, &poll.row.id, LogEntry::State { state, reason })?;
