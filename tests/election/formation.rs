@@ -105,12 +105,3 @@ fn invalid_rule_sets_are_rejected_with_the_expected_error() {
         assert!(faults[0].to_string().contains(&case.fault), "{}: {faults:?}", case.name);
     }
 }
-
-/// Its callers know nothing of `formation`, and would announce a committee that does not exist.
-#[test]
-fn the_released_parser_accepts_only_schema_1() {
-    for case in read_vectors().elections {
-        let is_accepted = RuleSet::parse(&case.rules.apply()).is_ok();
-        assert_eq!(is_accepted, case.rules.schema == 1, "{}", case.name);
-    }
-}

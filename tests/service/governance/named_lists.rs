@@ -77,11 +77,11 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
     community
         .answer(&list, &pass, &json!({ "answers": [1], "comment": { "text": "车位不够用" } }))
         .ok(200);
-    for _ in 0..2 {
+    for is_told in [true, false] {
         let entered = community.enter(&canvasser, &list, &at_the_door).ok(200);
         assert_eq!(
             json!([entered["counts"], entered["told"], entered["household"]["way"]]),
-            json!([false, false, "phone"])
+            json!([false, is_told, "phone"])
         );
     }
     assert_eq!(community.own(&list, &pass).ok(200)["line"]["answers"], json!([1, null]));

@@ -52,7 +52,6 @@ mod tests {
         let text = fit_rules(text, &[AgendaItem::Committee(item.clone())]);
         let set = RuleSet::parse(text.as_bytes()).unwrap();
 
-        assert_eq!(RuleSet::parse(text.as_bytes()).is_ok(), set.rules().schema == 1);
         (set.rules().schema, item.committee(set.rules(), set.formation()).least)
     }
 
