@@ -77,8 +77,8 @@ pub(super) fn run(desktop: &Desktop, started: &Started) -> Result<(), CommandErr
     let secrets_text = secrets::prepare_backup(desktop, &data, &started.secrets_text)?;
     let Some(key) = recovery::prepare_key(desktop, &data)? else {
         let message = lang.pick(
-            "这次没有备份。请再选 2；忘了密码的话，先选 4 重设。",
-            "No backup was made. Choose 2 again. If you have forgotten the password, choose 4 first.",
+            "这次没有备份。准备好以后，请再选 2。",
+            "No backup was made. Choose 2 again when you are ready.",
         );
         return Err(CommandError(message.into()));
     };

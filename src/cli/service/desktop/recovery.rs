@@ -93,6 +93,11 @@ impl LockedSecrets {
         self.files.iter().filter_map(|file| decrypt(file, code)).collect()
     }
 
+    /// Whether the code is right for a file that still cannot be decrypted.
+    fn is_damaged(&self, code: &str) -> bool {
+        self.files.iter().any(|file| matches!(age::decrypt(file, code), Err(AgeFault::Damaged)))
+    }
+
     /// Whether asking the user could help, which it cannot if the files are missing or damaged.
     pub(super) fn needs_another_code(&self, known_codes: &[Code]) -> bool {
         let rejects =
@@ -174,9 +179,10 @@ fn ask_holder<'h>(
 ) -> Option<(&'h Account, Zeroizing<String>)> {
     let dialogue = desktop.dialogue;
     dialogue.say([
-        "请组长（或者第一个账号的主人）输入登录业票的密码，用它给 U 盘加密。密码不改，以后就不再问。",
+        "请组长（或者第一个账号的主人）输入登录业票的密码，用它给 U 盘加密。密码不改，以后就不再问。忘了的话，请只按回车键返回，选 4 重设。",
         "To encrypt the stick, the chair or the operator must type the password with which they \
-         sign in. You will be asked again only if it changes.",
+         sign in. You will be asked again only if it changes. If you have forgotten it, press \
+         Enter and choose 4.",
     ]);
 
     loop {
@@ -246,34 +252,62 @@ pub(super) fn unlock(
     restored: &DataFolder,
     locked: &[LockedSecrets],
 ) -> Result<bool, CommandError> {
-    while let Some(codes) = ask_for_codes(desktop, locked) {
-        for code in codes {
-            let candidates = locked.iter().flat_map(|folder| folder.open(&code)).collect();
-            if secrets::install_best(desktop, restored, candidates)? {
-                save(desktop, restored, &SavedCode { code, lock: None })?;
-                return Ok(true);
-            }
-        }
+    let dialogue = desktop.dialogue;
 
-        desktop.dialogue.say([
-            "打不开。请看看大小写，把输入法换成英文。备份以后改过密码的，请输入改以前的；也可以改用恢复码。\n\
-             两样都没有：原来的电脑还能开的话，在那上面选 8 就能看到恢复码。有别的备份 U 盘的，可以换一个试试。",
-            "That does not open the backup. If the password has changed since the backup, type the \
-             earlier one, or use the recovery code.\nIf you have neither, choose 8 on the old \
-             computer to see the code, or try another backup stick.",
-        ]);
+    // An empty answer leads back to the choice.
+    while let Some(proof) = choose_proof(desktop, locked) {
+        while let Some(codes) = ask_for_codes(desktop, locked, proof) {
+            let mut is_damaged = false;
+            for code in codes {
+                is_damaged |= locked.iter().any(|folder| folder.is_damaged(&code));
+                let candidates = locked.iter().flat_map(|folder| folder.open(&code)).collect();
+                if secrets::install_best(desktop, restored, candidates)? {
+                    save(desktop, restored, &SavedCode { code, lock: None })?;
+                    return Ok(true);
+                }
+            }
+
+            if is_damaged {
+                dialogue.say([
+                    "您输的是对的，但是 U 盘上的密钥文件损坏了。请换一个备份 U 盘；原来的电脑还能开的话，在那上面再备份一次。",
+                    "What you typed is right, but the secrets file on the stick is damaged. Try \
+                     another backup stick, or back up again on the old computer.",
+                ]);
+                return Ok(false);
+            }
+            dialogue.say(proof.describe_failure());
+        }
     }
     Ok(false)
 }
 
-/// Returns the codes that the user's answer yields. A password is tried on every stick, because one
-/// may be from before it was changed.
-fn ask_for_codes(desktop: &Desktop, locked: &[LockedSecrets]) -> Option<Vec<Code>> {
-    enum Proof {
-        Password,
-        RecoveryCode,
-    }
+#[derive(Clone, Copy)]
+enum Proof {
+    Password,
+    RecoveryCode,
+}
 
+impl Proof {
+    const fn describe_failure(self) -> [&'static str; 2] {
+        match self {
+            Self::Password => [
+                "打不开。请看看大小写，把输入法换成英文，再输一遍。备份以后改过密码的，请输入改以前的。\n\
+                 要改用恢复码，请只按回车键。",
+                "That does not open the backup. Type it again. If the password has changed since \
+                 the backup, type the earlier one.\nTo use the recovery code, press Enter.",
+            ],
+            Self::RecoveryCode => [
+                "打不开。恢复码是 20 位数字，请核对纸上的数字，再输一遍。要改用密码，请只按回车键。\n\
+                 原来的电脑还能开的话，在那上面选 8 就能看到恢复码。",
+                "That does not open the backup. The code has 20 digits. Check your paper and type \
+                 it again, or press Enter to use the password.\nIf the old computer still works, \
+                 choose 8 there to see the code.",
+            ],
+        }
+    }
+}
+
+fn choose_proof(desktop: &Desktop, locked: &[LockedSecrets]) -> Option<Proof> {
     let Desktop { dialogue, lang, .. } = desktop;
     let holder = &locked.first()?.holder;
     let describe = |proof: &Proof| match proof {
@@ -288,13 +322,16 @@ fn ask_for_codes(desktop: &Desktop, locked: &[LockedSecrets]) -> Option<Vec<Code
 
     dialogue
         .say(["这份备份加了密。用什么打开？", "This backup is encrypted. How will you open it?"]);
-    let proofs = vec![Proof::Password, Proof::RecoveryCode];
+    dialogue.choose(vec![Proof::Password, Proof::RecoveryCode], describe, OnEnter::ChooseFirst)
+}
 
-    // An empty answer leads back to this choice.
-    Some(match dialogue.choose(proofs, describe, OnEnter::ChooseFirst)? {
-        Proof::RecoveryCode => dialogue.ask_recovery_code().into_iter().collect(),
+/// Returns the codes that the user's answer yields. A password is tried on every stick, because one
+/// may be from before it was changed.
+fn ask_for_codes(desktop: &Desktop, locked: &[LockedSecrets], proof: Proof) -> Option<Vec<Code>> {
+    Some(match proof {
+        Proof::RecoveryCode => vec![desktop.dialogue.ask_recovery_code()?],
         Proof::Password => {
-            let password = dialogue.ask_password().unwrap_or_default();
+            let password = desktop.dialogue.ask_password()?;
             locked.iter().filter_map(|folder| decrypt(&folder.encrypted_code, &password)).collect()
         }
     })

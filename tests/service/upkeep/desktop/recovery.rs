@@ -40,8 +40,8 @@ fn whoever_finds_a_stick_cannot_open_it() {
     finder.take_stick("E", &laptop);
     let mut window = finder.start();
     window.enter("").enter("").enter("a wrong password").shows("does not open the backup");
-    window.enter("2").enter("1111-2222-3333-4444-5555").shows("does not open the backup");
-    window.enter("0").shows("Cancelled");
+    window.enter("").enter("2").enter("1111-2222-3333-4444-5555").shows("has 20 digits");
+    window.enter("").enter("0").shows("Cancelled");
     assert_eq!(list(&finder.home(), "data-").len(), 1);
 }
 
@@ -84,7 +84,21 @@ fn the_code_opens_a_stick_whose_password_is_forgotten_and_stays_valid_on_the_new
     fs::remove_dir_all(lost.home()).unwrap();
     let mut window = lost.start();
     window.enter("").unlock().shows("does not open the backup");
-    window.enter("").enter(NEW_PASSWORD).shows(RESTORED);
+    window.enter(NEW_PASSWORD).shows(RESTORED);
+}
+
+#[test]
+fn a_damaged_stick_is_not_blamed_on_the_password() {
+    let [lost, new] = [Laptop::new(), Laptop::new()];
+    let stick = lost.plug_in("E");
+    lost.set_up("湖光小区").back_up();
+    let path = data_on(&stick).join("secrets.age");
+    let mut bytes = fs::read(&path).unwrap();
+    *bytes.last_mut().unwrap() ^= 1;
+    fs::write(path, bytes).unwrap();
+
+    new.take_stick("E", &lost);
+    new.start().enter("").unlock().shows("the secrets file on the stick is damaged");
 }
 
 #[test]
