@@ -102,8 +102,9 @@ test('keeps a death that the file omits, unless the user prefers the file', asyn
   const { page } = clerk;
   const writeFile = (name: string): Buffer<ArrayBuffer> =>
     Buffer.from(`楼栋,房号,建筑面积,业主姓名\n1,101,90,${name}\n1,102,80,王桂兰\n`);
-  const useRoll = async (): Promise<void> => {
+  const useRoll = async (warning = '名册还能更正'): Promise<void> => {
     await page.getByRole('button', { name: '采用这份名册' }).click();
+    await page.getByRole('dialog').getByText(warning).waitFor();
     await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
     await page.getByText(/^业主名册第 \d 版/).waitFor();
   };
@@ -117,7 +118,7 @@ test('keeps a death that the file omits, unless the user prefers the file', asyn
   await page.getByText('名册上记着业主已故，文件里没有写').waitFor();
   await page.getByRole('checkbox', { name: /改用文件里的/ }).check();
   await inspect(page, 'import-kept');
-  await useRoll();
+  await useRoll('名册上的更正不再算数');
 
   await upload(clerk, '又一次.csv', writeFile('丁建国'));
   await page.getByText('和现在的名册一样，没有要改的。').waitFor();

@@ -13,6 +13,8 @@ import { TEXTS } from './words.ts';
 const { lost, published } = defineProps<{
   /** The number of flats that will be removed from the roll. */
   lost: number;
+  /** The flats whose corrections the file will undo. */
+  overwritten: readonly Schema<'ImportWarning'>[];
   /** Whether the roll being replaced is on public display. */
   published: boolean;
   effects: Schema<'RollEffects'> | undefined;
@@ -34,6 +36,12 @@ const removeLabel = computed(() =>
 <template>
   <DialogFrame :heading="t(TEXTS.useRoll)" @close="$emit('close')">
     <p v-if="lost > 0" class="panel bad"><strong>{{ t(removalWarning) }}</strong></p>
+    <div v-if="overwritten.length > 0" class="panel warn">
+      <p><strong>{{ t(TEXTS.overwrites) }}</strong></p>
+      <ul>
+        <li v-for="warning in overwritten" :key="warning.zh">{{ t(warning) }}</li>
+      </ul>
+    </div>
     <WarningsPart :warnings="warnings" />
     <EffectsNote v-if="effects" :effects="effects" />
     <p v-if="published" class="panel warn">{{ t(TEXTS.published) }}</p>

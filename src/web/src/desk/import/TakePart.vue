@@ -60,9 +60,7 @@ const exclusions = useQuery(async () => {
 const chosenWarnings = ref<string[]>([]);
 /** The flats for which the user prefers the file to the roll's corrections. */
 const overwritten = computed(() =>
-  (changes.value?.warnings ?? [])
-    .filter(({ zh, claim_number }) => !claim_number && chosenWarnings.value.includes(zh))
-    .map(({ unit }) => unit),
+  (changes.value?.warnings ?? []).filter(({ zh, claim_number }) => !claim_number && chosenWarnings.value.includes(zh)),
 );
 
 const missingFlatsChoice = ref<'keep' | 'drop' | ''>('');
@@ -106,7 +104,7 @@ const applyImport = (): Promise<void> =>
       ...(base !== undefined && { over: base }),
       keep_others: missingFlatsChoice.value === 'keep',
       most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
-      overwrite: overwritten.value,
+      overwrite: overwritten.value.map(({ unit }) => unit),
     };
 
     try {
@@ -203,6 +201,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       <TakeDialog
         v-if="isConfirming"
         :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"
+        :overwritten="overwritten"
         :published="published && (diff.items.length > 0 || overwritten.length > 0)"
         :effects="effects"
         :warnings="warnings"

@@ -75,7 +75,7 @@ export const TEXTS = {
   noneOpen: bilingual('现在没有要核对的名册。', 'There are no imports to review.'),
   // Preview.
   check: bilingual('核对名册', 'Check the roll'),
-  previewHeading: bilingual('按这份文件，名册是这样', 'Preview of the roll'),
+  previewHeading: bilingual('这份文件里有', 'What the file contains'),
   flats: bilingual('套住宅', 'homes'),
   shops: bilingual('间商铺', 'shops'),
   parking: bilingual('个车位', 'parking spaces'),
@@ -203,8 +203,12 @@ export const TEXTS = {
   changed: bilingual('有变化', 'Changed'),
   useRoll: bilingual('采用这份名册', 'Use this roll'),
   useRollNote: bilingual(
-    '采用以后，您改好的内容都在名册里，以后还能更正。为保护业主信息，系统不留上传的副本；您电脑上的文件不受影响。',
-    'Your corrections will become part of the roll, and you can make more later. For privacy, the uploaded copy will be deleted. Your own file is not affected.',
+    '采用以后，名册还能更正。为保护业主信息，系统不留上传的副本；您电脑上的文件不受影响。',
+    'You can still correct the roll later. For privacy, the uploaded copy will be deleted. Your own file is not affected.',
+  ),
+  overwrites: bilingual(
+    '下面这几户会改回文件里的内容，名册上的更正不再算数。业主改回去的，现在的业主和他的手机号会从这一户去掉。',
+    'These flats will go back to what the file says, and lose their corrections. Where the owner changes back, the current owner and their phone number are removed.',
   ),
   published: bilingual(
     '名册正在公示。采用以后名册变了，要重新公示满规定的天数。',
