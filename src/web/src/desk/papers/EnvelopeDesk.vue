@@ -31,6 +31,7 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
     v-if="isEmptyingBoxes"
     :poll="overview.details"
     :boxes="overview.boxes.boxes ?? []"
+    :is-ready="isBalanced"
     @changed="$emit('changed')"
   />
   <p v-else-if="overview.details.state === 'closed'" class="panel warn">{{ t(TEXTS.late) }}</p>

@@ -6,7 +6,12 @@ import { t } from '../../i18n/index.ts';
 import BoxRow from './BoxRow.vue';
 import { SEALS } from './words.ts';
 
-defineProps<{ poll: Schema<'Poll'>; boxes: readonly Schema<'BallotBox'>[] }>();
+defineProps<{
+  poll: Schema<'Poll'>;
+  boxes: readonly Schema<'BallotBox'>[];
+  /** Whether the opening can be recorded. */
+  isReady: boolean;
+}>();
 const emit = defineEmits<{ changed: [] }>();
 const isAdding = ref(false);
 
@@ -22,10 +27,11 @@ function finishAdding(): void {
     <p v-if="boxes.every(({ seal }) => !seal)">{{ t(SEALS.how) }}</p>
     <p
       v-else-if="boxes.every(({ state, proposal }) => state === 'balanced' && !proposal)"
-      class="panel good"
+      class="panel"
+      :class="isReady ? 'good' : 'warn'"
       role="status"
     >
-      {{ t(SEALS.next) }}
+      {{ t(isReady ? SEALS.next : SEALS.unsettled) }}
     </p>
     <BoxRow v-for="box in boxes" :key="box.box" :poll="poll" :box="box" @changed="$emit('changed')" />
     <BoxRow v-if="isAdding || boxes.length === 0" :poll="poll" @changed="finishAdding" />

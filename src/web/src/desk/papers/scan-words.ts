@@ -58,11 +58,11 @@ export const SURPLUS = {
   ),
   scanAgain: orIfSigned(
     bilingual(
-      '已经提出更正个数。请另一位登录，在上面确认，再扫一次多出的信封。',
+      '已经提出更正个数。请另一位登录，在上面确认，然后由您再扫一次多出的信封。',
       'You have proposed a higher number. Once a colleague has signed in and confirmed it above, scan the extra envelopes again.',
     ),
     bilingual(
-      '已经提出更正个数。请另一位登录，在上面确认，再扫一次多出的票。',
+      '已经提出更正个数。请另一位登录，在上面确认，然后由您再扫一次多出的票。',
       'You have proposed a higher number. Once a colleague has signed in and confirmed it above, scan the extra ballots again.',
     ),
   ),

@@ -351,6 +351,10 @@ export const SEALS = {
       'Scroll down, review any ballots listed there, and record the box opening to start the count.',
     ),
   ),
+  unsettled: bilingual(
+    '还不能填“开箱记录”。请往下翻，先处理没登记上的和要复核的票。',
+    'You cannot record the box opening yet. Scroll down, and deal with the ballots that are unrecorded or need review.',
+  ),
   lateMark: bilingual('（封晚了，不计入）', ' (sealed late, so not counted)'),
   admitted: (count: number): Bilingual =>
     orIfSigned(
