@@ -31981,7 +31981,6 @@ paths:
               schema:
                 $ref: "#/components/schemas/CodeSent"
               example:
-                again_at: "2026-06-11T01:01:48.885Z"
                 challenge: Ncdsqz0tkb_j0-jUrOqCGuWY5D8bbvm0mAFkQrgb-WM
                 expires_at: "2026-06-11T01:10:48.885Z"
         "400":
@@ -47009,6 +47008,7 @@ components:
       - withdrawn
       - text
       - signed_in
+      - is_last_reply_taken_down
       - held_replies
       properties:
         at:
@@ -47018,6 +47018,9 @@ components:
           items:
             $ref: "#/components/schemas/HeldReply"
           description: The replies that are not public yet.
+        is_last_reply_taken_down:
+          type: boolean
+          description: Whether staff have taken down the newest reply.
         list:
           type: string
           description: The id of the consultation, if the issue is an objection to one.

@@ -148,6 +148,13 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
     );
     assert_eq!(owner.list("issues")[0]["held_replies"], json!([{ "reply": 1, "text": "已补漏" }]));
     owner.post(&additions, &more).problem(409, "statement_closed");
+
+    assert_eq!(owner.list("issues")[0]["is_last_reply_taken_down"], false);
+    let (community, number) = issue.path.split_once("/issues/").unwrap();
+    let request =
+        json!({ "subject": "issue", "id": number, "number": 1, "ground": "personal_data" });
+    chair.post(&format!("{community}/take-downs"), &request).ok(200);
+    assert_eq!(owner.list("issues")[0]["is_last_reply_taken_down"], true);
 }
 
 fn an_owner_withdraws_objections_with_an_sms_code(server: &Server) {

@@ -38,6 +38,8 @@ pub struct OwnIssueView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     reply: Option<LatestIssueReply>,
+    /// Whether staff have taken down the newest reply.
+    is_last_reply_taken_down: bool,
     /// The replies that are not public yet.
     held_replies: Vec<HeldReply>,
 }
@@ -67,14 +69,16 @@ struct LatestIssueReply {
 
 impl From<OwnIssue> for OwnIssueView {
     fn from(OwnIssue { progress, statement, held_replies }: OwnIssue) -> Self {
-        let readable = (1_i64..).zip(progress.replies).filter_map(|(position, reply)| {
+        let replies = (1_i64..).zip(progress.replies).map(|(position, reply)| {
             Some(LatestIssueReply {
                 party: reply.party,
                 relayed: reply.is_relayed,
                 text: reply.text.or_else(|| held_replies.get(&position).cloned())?,
             })
         });
-        let reply = readable.last();
+        let replies: Vec<Option<LatestIssueReply>> = replies.collect();
+        let is_last_reply_taken_down = matches!(replies.last(), Some(None));
+        let reply = replies.into_iter().flatten().next_back();
 
         let row = progress.row;
         Self {
@@ -88,6 +92,7 @@ impl From<OwnIssue> for OwnIssueView {
             signed_in: statement.person.sign_in.is_some(),
             text: statement.text,
             reply,
+            is_last_reply_taken_down,
             held_replies: HeldReply::list(held_replies),
         }
     }

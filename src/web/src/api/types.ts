@@ -17316,6 +17316,8 @@ export interface components {
             at: components["schemas"]["DateTime"];
             /** @description The replies that are not public yet. */
             held_replies: components["schemas"]["HeldReply"][];
+            /** @description Whether staff have taken down the newest reply. */
+            is_last_reply_taken_down: boolean;
             /** @description The id of the consultation, if the issue is an objection to one. */
             list?: string;
             /** Format: int64 */
@@ -44874,7 +44876,6 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "again_at": "2026-06-11T01:01:48.885Z",
                      *       "challenge": "Ncdsqz0tkb_j0-jUrOqCGuWY5D8bbvm0mAFkQrgb-WM",
                      *       "expires_at": "2026-06-11T01:10:48.885Z"
                      *     }

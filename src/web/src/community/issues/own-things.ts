@@ -52,7 +52,9 @@ export function describeOwnIssue(issue: Schema<'OwnIssue'>): CardRow {
     ),
     at,
     tag: tagIssue(issue),
-    reply: reply && author && label(author, asWritten(shorten(reply.text))),
+    reply: issue.is_last_reply_taken_down
+      ? TEXTS.replyTakenDown
+      : reply && author && label(author, asWritten(shorten(reply.text))),
     href: `#/issues/${number}`,
   };
 }

@@ -70,6 +70,7 @@ export const TEXTS = {
   raisedOn: bilingual('提出时间', 'Raised on'),
   progress: bilingual('进展和答复', 'Progress and answer'),
   takenDown: bilingual('这一条已由工作人员撤下。', 'Staff have taken this down.'),
+  replyTakenDown: bilingual('最新的答复已由工作人员撤下。', 'Staff have taken down the latest reply.'),
   awaitsApproval: bilingual(
     '这条答复还没有公开，要等工作人员审核。',
     'This reply will be public once staff have approved it.',

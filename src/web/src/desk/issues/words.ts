@@ -34,10 +34,10 @@ export const TEXTS = {
     '例如：8 栋屋顶漏水。不写姓名、房号、电话。',
     'For example: the roof of building 8 leaks. No names, flats or phone numbers.',
   ),
-  reply: bilingual('进展或答复（会公开）', 'Progress or answer (published)'),
+  reply: bilingual('进展或答复', 'Progress or answer'),
   replyHint: bilingual(
-    '办到哪一步，结果怎样。不写业主的姓名、房号、电话。',
-    'Describe the progress or outcome. Leave out owners’ names, flats and phone numbers.',
+    '办到哪一步，结果怎样。这是写给全体业主看的，不写业主的姓名、房号、电话。',
+    'Describe the progress or outcome. This is meant for all owners, so leave out owners’ names, flats and phone numbers.',
   ),
   replyAuthor: bilingual('这段话是谁说的', 'Reply from'),
   dueRunsOn: bilingual(
