@@ -137,6 +137,8 @@ pub struct Context<'w> {
     pub sms: owners::messages::Coverage,
     /// Whether owners' phones can reach the service.
     pub has_public_address: bool,
+    /// Whether the service runs on a laptop, which will never have a public address.
+    pub is_laptop: bool,
     /// The configured limits on SMS and files.
     pub budgets: base::budgets::Limits,
     /// The permissions that were checked so far in this transaction.
@@ -180,6 +182,7 @@ impl<'w> Context<'w> {
             cache,
             sms: owners::messages::Coverage::Everything,
             has_public_address: true,
+            is_laptop: false,
             budgets: base::budgets::Limits::DEFAULT,
             checked_permissions: Vec::new(),
             api_token: None,

@@ -54,8 +54,7 @@ impl Poll {
             return VotingMethod { is_paper_only: Some(true), ballot: Some(BallotKind::Signed) };
         }
 
-        let is_paper_only =
-            !ctx.has_public_address || place.is_some_and(Place::suggests_paper_only);
+        let is_paper_only = ctx.is_laptop || place.is_some_and(Place::suggests_paper_only);
         VotingMethod { is_paper_only: Some(is_paper_only), ballot: Some(BallotKind::Secret) }
     }
 

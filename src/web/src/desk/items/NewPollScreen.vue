@@ -31,7 +31,7 @@ import { DESK_TEXTS } from '../words.ts';
 import { checkMobile, isPhone, saveHelper, type Helper } from './contact.ts';
 import HelperFields from './HelperFields.vue';
 import { MODELS } from './models.ts';
-import { expectsSignedBallots } from './place-method.ts';
+import { expectsSignedBallots, limitToReachableMethod } from './place-method.ts';
 import PollForm from './PollForm.vue';
 import { bodyOf, emptyPoll, firstAssembly, newChoice, newQuestion, type PollText } from './questions.ts';
 import { readCommitteeLimits, type CommitteeLimits } from './rules.ts';
@@ -180,6 +180,7 @@ const create = (text: PollText): Promise<void> =>
 
     const body = {
       ...bodyOf(text),
+      ...limitToReachableMethod(),
       title_number: draft.fields.titleNumber,
       ...(draft.fields.petition ? { petition: draft.fields.petition } : {}),
     };

@@ -9,6 +9,7 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
 import { api, read } from '../client.ts';
+import { limitToReachableMethod } from '../items/place-method.ts';
 import { linkTo } from '../link.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
@@ -81,7 +82,8 @@ function isAllowed(kind: Action['kind']): boolean {
   return hasRole('chair', 'supervisor');
 }
 
-async function createPoll(body: Schema<'NewTermPoll'>, idempotencyHeader: Form['key']): Promise<void> {
+async function createPoll(request: Schema<'NewTermPoll'>, idempotencyHeader: Form['key']): Promise<void> {
+  const body = { ...request, ...limitToReachableMethod() };
   const params = { path: { community, term: currentTerm.value?.id ?? '' }, header: idempotencyHeader(body) };
   const poll = await read(api.POST('/api/v1/communities/{community}/terms/{term}/polls', { params, body }));
   await loadWork();
