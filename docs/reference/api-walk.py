@@ -286,7 +286,7 @@ def skip_days(anybody, days):
 def read_codes(anybody):
     """The codes that were sent to phones, by the id of their message."""
     messages = anybody.get("/api/test-outbox")
-    return {message["id"]: re.search(r"\d{6}", message["text"])[0] for message in messages if message["template"] == "otp_vote"}
+    return {message["id"]: re.search(r"\d{6}", message["text"])[0] for message in messages if message["template"].startswith("otp_")}
 
 
 def wait_for_code(anybody, earlier, voter=None):

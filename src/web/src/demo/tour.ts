@@ -166,9 +166,7 @@ export const openOwnerHome = (): Promise<void> =>
   });
 
 export const actAsChair = (): Promise<void> =>
-  lead(TEXTS.opening, (progress) =>
-    openStaffConsole(progress.stage === 'result' ? resultScreen(progress) : ''),
-  );
+  lead(TEXTS.opening, (progress) => openStaffConsole(progress.stage === 'result' ? resultScreen(progress) : ''));
 
 export const actAsStaff = ({ login, role }: Person): Promise<void> =>
   lead(TEXTS.opening, async () => {

@@ -115,11 +115,7 @@ const withdraw = (): Promise<void> =>
         </p>
         <!-- A registration that has a receipt, or was opened from My Home, may have no mobile number. -->
         <p
-          v-if="
-            value.state === 'open' &&
-            sendsNotices() &&
-            (value.is_phone_change || !(receiptScope || eraseLink))
-          "
+          v-if="value.state === 'open' && sendsNotices() && (value.is_phone_change || !(receiptScope || eraseLink))"
           class="small"
         >
           {{ t(TEXTS.toldBySms) }}

@@ -6,8 +6,6 @@ use yepiao_election::rules::ProxyBan;
 
 use crate::voting::filing::sheets::{Report, SheetContext};
 
-/// The number of rows that fit on one page of the tellers' form.
-
 fn format_end_time(source: &SheetContext<'_>) -> String {
     source
         .poll
