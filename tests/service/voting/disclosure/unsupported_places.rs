@@ -4,7 +4,7 @@ use super::{cast_all, open_poll};
 use crate::builders::drafts::{ROLL, create_draft};
 use crate::builders::notices::begun;
 use crate::builders::polls::step;
-use crate::builders::{Stage, read_sheet};
+use crate::builders::{Stage, list_kinds, read_list, read_sheet};
 use crate::prelude::*;
 use crate::support::assertions::assert_contains;
 
@@ -38,6 +38,7 @@ fn a_new_poll_is_refused_with_the_reason(server: &Server) {
     let (refused, timeline) = publish(&community);
     assert_contains(&refused.problem(409, "place_unsupported").to_string(), &[WARNING, "小区资料"]);
     assert_eq!(timeline["next"]["blockers"][0]["code"], "place_unsupported");
+    assert!(!list_kinds(&read_list(&chair, &community)).contains(&"publish_roll"));
 
     let path = format!("/api/v1/communities/{community}/rehearsal");
     publish(&chair.request("POST", &path).send().created()).0.ok(200);

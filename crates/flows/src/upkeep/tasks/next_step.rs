@@ -14,6 +14,7 @@ use yepiao_store::accounts::membership;
 use yepiao_store::voting::poll_step::StepAction;
 use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::accounts::communities;
 use crate::accounts::roles::Role;
 use crate::governance::duties::OpenDuty;
 use crate::owners::rolls::{self, overlaps};
@@ -91,6 +92,12 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     }
     if facts.is_step_blocked() || polls::check_no_gaps(poll).is_err() {
         return Ok(None);
+    }
+
+    match communities::check_place_supported(ctx, access.community()) {
+        // The timeline shows the reason.
+        Err(Error::Explained(..)) => return Ok(None),
+        checked => checked?,
     }
 
     let undecided =
