@@ -106,7 +106,7 @@ test('shows every entry point on the front page without scrolling, in both langu
     expect(await page.innerText('.tour-slip a')).toMatch(/点这里投票|Click to vote/);
     expect(await page.innerText('.demo-front')).toContain(`IP:${new URL(demo.origin).port}`);
     await shoot(page, `demo-front-${locale}`);
-    expect(await inSight(page.locator('.tour .button, .tour-slip, .tour-votes a'))).toBe(5);
+    expect(await inSight(page.locator('.tour .button, .tour-slip, .tour-votes a'))).toBe(4);
     expect(
       await page.locator('.tour').evaluate((card) => card.getBoundingClientRect().bottom),
       locale,

@@ -38,7 +38,7 @@ test('a poll is held with a roll that has no ID numbers', async ({ browser, prog
     await page.getByRole('link', { name: '下一步：核对同名业主' }).waitFor();
 
     await page.goto(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}`);
-    await page.getByText('先核对同名业主').first().waitFor();
+    await page.getByText('名册上有同名的业主还没有核对').waitFor();
     await page.locator('main a[href$="/roll/namesakes"]').first().click();
 
     const wang = page.locator('.namesakes', { hasText: '王建国' });
