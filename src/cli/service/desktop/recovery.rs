@@ -292,15 +292,15 @@ impl Proof {
         match self {
             Self::Password => [
                 "打不开。请看看大小写，把输入法换成英文，再输一遍。备份以后改过密码的，请输入改以前的。\n\
-                 要改用恢复码，请只按回车键。",
+                 要改用恢复码，请只按回车键，再选 2。",
                 "That does not open the backup. Type it again. If the password has changed since \
-                 the backup, type the earlier one.\nTo use the recovery code, press Enter.",
+                 the backup, type the earlier one.\nTo use the recovery code, press Enter and choose 2.",
             ],
             Self::RecoveryCode => [
-                "打不开。恢复码是 20 位数字，请核对纸上的数字，再输一遍。要改用密码，请只按回车键。\n\
+                "打不开。恢复码是 20 位数字，请核对纸上的数字，再输一遍。要改用密码，请只按回车键，再选 1。\n\
                  原来的电脑还能开的话，在那上面选 8 就能看到恢复码。",
                 "That does not open the backup. The code has 20 digits. Check your paper and type \
-                 it again, or press Enter to use the password.\nIf the old computer still works, \
+                 it again, or press Enter and choose 1 to use the password.\nIf the old computer still works, \
                  choose 8 there to see the code.",
             ],
         }
