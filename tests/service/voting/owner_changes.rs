@@ -152,6 +152,7 @@ fn an_owner_keeps_her_phone_vote_until_namesakes_have_all_her_flats(server: &Ser
     fixture.set_id_number("101", 900);
     fixture.approve_all();
     assert!(fixture.accepts_sms_code());
+    fixture.assert_hindered(&fixture.check("101", "业主甲"), 0, 409, "vote_not_divisible");
 
     fixture.set_id_number("102", 900);
     fixture.approve_all();

@@ -26,7 +26,7 @@ impl UnitContent {
         owners.map(|owner| owner.name.clone()).collect()
     }
 
-    pub(crate) fn has_owner(&self, owner: &Owner) -> bool {
+    fn has_owner(&self, owner: &Owner) -> bool {
         includes(&self.owners, owner)
     }
 

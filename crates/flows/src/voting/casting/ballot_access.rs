@@ -54,7 +54,7 @@ impl Vote {
         rules: &mut WitnessRules<'_>,
         check: &Check,
     ) -> Result<Option<Refusal>> {
-        if let Err(refusal) = self.owners.check_person(&check.owner.name) {
+        if let Err(refusal) = self.owners.check_person(&check.owner.name, &check.owner.unit) {
             return Ok(Some(refusal));
         }
         Ok(rules.is_barred(ctx, &check.row, self.number)?.then_some(Refusal::CheckWitnessBarred))
@@ -173,7 +173,7 @@ pub fn find_owners_hindrance(
     for poll in list_running_polls(ctx, community)? {
         let votes = Votes::load(ctx, &poll, &[owner])?;
         let hindrance = match votes.list_for(owner).first() {
-            Some(vote) => vote.owners.check_person(&owner.name).err(),
+            Some(vote) => vote.owners.check_person(&owner.name, &owner.unit).err(),
             None => extent_covers(&poll.scope, &owner.unit).then_some(Refusal::NotOnFrozenRoll),
         };
         if hindrance.is_some() {

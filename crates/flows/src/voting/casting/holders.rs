@@ -207,6 +207,7 @@ impl Household {
             waiting,
             unit_owners: Vec::new(),
             namesakes: Vec::new(),
+            sales_to_namesakes: HashMap::new(),
             succession: Succession::Unchanged,
         };
         if approved.is_empty() {
@@ -263,6 +264,8 @@ pub struct ExpectedOwners {
     unit_owners: Vec<String>,
     /// Those of `names` that have passed to a namesake in every flat.
     namesakes: Vec<String>,
+    /// For each unit, the names that have passed to a namesake there.
+    sales_to_namesakes: HashMap<UnitAddress, Vec<String>>,
     succession: Succession,
 }
 
@@ -292,6 +295,7 @@ impl ExpectedOwners {
                     .extend(names.iter().filter(|name| !has_name(&replaced, name)).cloned());
                 names_by_flat.push(names);
             }
+            self.sales_to_namesakes.insert(unit.address.clone(), replaced);
         }
 
         let names = choose_voters(&self.names, names_by_flat);
@@ -351,10 +355,13 @@ impl ExpectedOwners {
         self.check_known()
     }
 
-    /// Refuses unless the person with this name may cast the ballot by themselves.
-    pub(crate) fn check_person(&self, name: &str) -> Result<(), Refusal> {
+    /// Refuses unless this owner of `unit` may cast the ballot by themselves.
+    pub(crate) fn check_person(&self, name: &str, unit: &UnitAddress) -> Result<(), Refusal> {
+        let buyers = self.sales_to_namesakes.get(unit);
+        let has_bought_part =
+            buyers.is_some_and(|buyers| has_name(buyers, name)) && !self.is_namesake(name);
         let is_in_doubt = self.waiting.iter().any(|change| change.content.replaces(name));
-        if has_name(&self.names, name) && !is_in_doubt {
+        if has_name(&self.names, name) && !is_in_doubt && !has_bought_part {
             if self.is_developer { Err(Refusal::WitnessOnly) } else { self.check_may_vote() }
         } else if self.waiting.iter().any(|change| has_name(&change.content.added, name)) {
             Err(Refusal::OwnerChangePending)

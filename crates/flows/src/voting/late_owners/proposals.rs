@@ -148,7 +148,8 @@ fn split_namesakes(
 
     let [mut buyers, mut restored] = [Vec::new(), Vec::new()];
     for owner in &renaming.namesakes {
-        let is_restored = frozen.content.has_owner(owner) && !has_left(&owner.name);
+        let was_frozen = frozen.content.owners.iter().any(|old| old.identity() == owner.identity());
+        let is_restored = was_frozen && !has_left(&owner.name);
         if is_restored { &mut restored } else { &mut buyers }.push(owner.name.clone());
     }
     [buyers, restored]

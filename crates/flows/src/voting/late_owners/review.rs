@@ -146,7 +146,8 @@ fn approve(
 
     let after = household.load_expected_owners(ctx)?;
     let has_former_owner = before.names.iter().any(|name| {
-        !has_name(&after.names, name) || (change.content.replaces(name) && after.is_namesake(name))
+        let is_new_buyer = change.content.replaces(name) || !before.is_namesake(name);
+        !has_name(&after.names, name) || (after.is_namesake(name) && is_new_buyer)
     });
     let has_changed = has_former_owner || after.names != before.names;
     let Some(number) = household.number().filter(|_| has_changed) else {
