@@ -162,11 +162,6 @@ impl Service {
         self.is_desktop
     }
 
-    /// Whether this is `yepiao desktop`, or a test service that imitates it.
-    fn is_laptop(&self) -> bool {
-        self.is_desktop || (self.clock.standing().is_some() && !self.has_public_address)
-    }
-
     /// Sets a file of additional root certificates for the HTTPS certificate check.
     pub fn with_https_ca_file(self, https_ca_file: Option<PathBuf>) -> Self {
         Self { https_ca_file, ..self }
@@ -253,7 +248,8 @@ impl Service {
             cache: &self.caches.memory,
             sms: self.sms.coverage(),
             has_public_address: self.has_public_address,
-            is_laptop: self.is_laptop(),
+            // A test service without an address stands in for a laptop.
+            is_laptop: self.is_desktop || (self.has_test_secrets && !self.has_public_address),
             budgets: self.budget_limits,
             checked_permissions: Vec::new(),
             api_token: None,

@@ -211,7 +211,8 @@ impl Service {
             return self.run_flow(flows::base::clock::disable);
         }
 
-        let is_laptop = self.is_laptop();
+        let simulates_laptop = self.clock.standing().is_some() && !self.has_public_address;
+        let is_laptop = self.is_desktop || simulates_laptop;
         let jump = if is_starting {
             self.run_flow(|ctx| clock_check::start(ctx, is_laptop))?
         } else {

@@ -14,7 +14,6 @@ use yepiao_store::accounts::membership;
 use yepiao_store::voting::poll_step::StepAction;
 use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::accounts::communities;
 use crate::accounts::roles::Role;
 use crate::governance::duties::OpenDuty;
 use crate::owners::rolls::{self, overlaps};
@@ -94,7 +93,7 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
         return Ok(None);
     }
 
-    match communities::check_place_supported(ctx, access.community()) {
+    match polls::check_may_start(ctx, poll) {
         // The timeline shows the reason.
         Err(Error::Explained(..)) => return Ok(None),
         checked => checked?,

@@ -107,12 +107,19 @@ pub(crate) fn follow_place(
         return Ok(());
     }
 
-    let has_default_method = poll.method() == poll.find_default_method(ctx);
+    // A change of place does not let phones reach the service.
+    let stays_on_paper = poll.is_paper_only() && !ctx.has_public_address;
+    let adapt = |mut method: super::VotingMethod| {
+        method.is_paper_only = method.is_paper_only.map(|is_paper| is_paper || stays_on_paper);
+        method
+    };
+
+    let has_default_method = poll.method() == adapt(poll.find_default_method(ctx));
     poll.row.rules = community_rules::move_rules(ctx, &poll.row.rules, &place)?;
     poll.fit_rules()?;
     poll.set_voting_method();
     if has_default_method {
-        let method = poll.find_default_method(ctx);
+        let method = adapt(poll.find_default_method(ctx));
         poll.set_method(method);
         poll.row.meaning = column::to_json("polls.meaning", &poll.meaning)?;
     }

@@ -113,10 +113,7 @@ pub(crate) fn check_publishable(
     poll: &Poll,
     stored: &StoredRoll,
 ) -> Result<()> {
-    // A poll that is under way may finish, with its second round, and its result has a warning.
-    if poll.phase() == Phase::Draft && poll.revote_of.is_none() && poll.follows.is_none() {
-        communities::check_place_supported(ctx, access.community())?;
-    }
+    check_may_start(ctx, poll)?;
     super::check_no_gaps(poll)?;
     if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Err(Refusal::RollCountsOtherwise.into());
@@ -320,4 +317,13 @@ pub(crate) fn load_original_roll(
         Ok(rolls::unknown::label_voters(&roll, masked))
     })?;
     Ok((poll, community, PublicRoll { published_at, until, digest, list }))
+}
+
+/// Refuses a new poll in an unsupported place. A poll that is under way may finish, with its second
+/// round, and its result has a warning.
+pub(crate) fn check_may_start(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    if poll.phase() == Phase::Draft && poll.revote_of.is_none() && poll.follows.is_none() {
+        communities::check_place_supported(ctx, &poll.row.community_id)?;
+    }
+    Ok(())
 }
