@@ -22,7 +22,7 @@ const isEmptyingBoxes = computed(() => overview.boxes.takes_entries);
 const confirmedBoxes = computed(() =>
   isEmptyingBoxes.value ? (overview.boxes.boxes ?? []).filter(({ seal }) => seal) : [],
 );
-const isBalanced = computed(() => isEmptyingBoxes.value && overview.boxes.balanced);
+const isBalanced = computed(() => isEmptyingBoxes.value && overview.boxes.balanced === true);
 const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
 </script>
 
