@@ -71,7 +71,7 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     working.set(supervisor, "ends_on", json!(day(server, -1))).ok(202);
     let seat =
         format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
-    update_member(&supervisor, &seat, &json!({ "name": "冯十" })).ok(202);
+    update_member(supervisor, &seat, &json!({ "name": "冯十" })).ok(202);
 
     // Resignations need no approval unless they would dissolve the committee.
     for name in ["赵六", "孙七"] {
@@ -231,7 +231,7 @@ fn a_chair_cannot_add_members_alone_and_roll_edits_cannot_dissolve_the_committee
     director.post(&format!("{}/members", community.term), &json!({ "name": "冯十" })).ok(202);
     let seat =
         format!("{}/members/{}", community.term, community.member_id("赵六").as_str().unwrap());
-    update_member(&director, &seat, &json!({ "name": "褚林" })).ok(202);
+    update_member(director, &seat, &json!({ "name": "褚林" })).ok(202);
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明", "赵六"]);
 
     for (room, name, person) in [("104", "甲一", 204), ("103", "乙二", 203)] {

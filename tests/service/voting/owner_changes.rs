@@ -147,7 +147,7 @@ fn an_owner_keeps_her_phone_vote_until_namesakes_have_all_her_flats(server: &Ser
     // A mistyped ID number is corrected.
     fixture.set_id_number("101", 900);
     fixture.set_id_number("101", 0);
-    assert_eq!(fixture.list_waiting(), [] as [Value; 0]);
+    assert!(fixture.list_waiting().is_empty());
 
     fixture.set_id_number("101", 900);
     fixture.approve_all();
