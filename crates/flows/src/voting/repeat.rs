@@ -50,14 +50,17 @@ fn list_open_items(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<usize>> {
     let has_run_off = poll.run_off.is_some() || ties::awaits_run_off(ctx, poll)?;
     let is_open = |(position, item): &(usize, &AgendaItem)| {
         let has_second_round =
-            is_second_round(poll) || (has_run_off && matches!(item, AgendaItem::Choice(_)));
+            poll.is_second_round() || (has_run_off && matches!(item, AgendaItem::Choice(_)));
         poll.is_annulled(*position) || (items.contains(item) && !has_second_round)
     };
     Ok(poll.items.iter().enumerate().filter(is_open).map(|(position, _)| position).collect())
 }
 
-const fn is_second_round(poll: &Poll) -> bool {
-    poll.revote_of.is_some() || poll.follows.is_some()
+impl Poll {
+    /// Whether this is a re-vote after a tie, or a run-off.
+    pub(crate) const fn is_second_round(&self) -> bool {
+        self.revote_of.is_some() || self.follows.is_some()
+    }
 }
 
 /// Whether a vote on `later` would settle the question that `earlier` asked.
@@ -139,7 +142,7 @@ fn find_sequel(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<Se
         if repeats_by_link(&later, poll, item) {
             return Ok(Sequel::Repeated(later.row.id));
         }
-        if sequel != Sequel::Open || is_second_round(&later) {
+        if sequel != Sequel::Open || later.is_second_round() {
             continue;
         }
 

@@ -102,8 +102,7 @@ pub(crate) fn follow_place(
 ) -> Result<()> {
     let place = communities::get(ctx, access)?.rules;
     // A second round must be decided under the rules of the first.
-    let is_second_round = poll.revote_of.is_some() || poll.follows.is_some();
-    if poll.phase() != Phase::Draft || is_second_round || poll.rules.rules().id == place {
+    if poll.phase() != Phase::Draft || poll.is_second_round() || poll.rules.rules().id == place {
         return Ok(());
     }
 
