@@ -37,11 +37,6 @@ impl MissingRules {
 }
 
 impl Caveat {
-    /// Whether the figures themselves may be wrong. Only then is the result no longer `clean`.
-    pub const fn concerns_count(&self) -> bool {
-        matches!(self, Self::Partial | Self::UnsupportedPlace(_))
-    }
-
     /// The code of the warning before a step.
     pub const fn code(&self) -> &'static str {
         match self {

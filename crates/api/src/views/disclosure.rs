@@ -12,8 +12,7 @@ use crate::views::polls::BilingualText;
 /// could change the outcome.
 #[derive(Serialize, ToSchema)]
 pub struct ResultDisclosure {
-    /// Whether there is no warning and no note about the count. The first of the `lines` then says
-    /// so. A warning about what local law requires besides the count leaves it true.
+    /// Whether there is no warning and no note. The first of the `lines` then says so.
     clean: bool,
     /// The highest level of any remark, including those that `lines` leaves out.
     level: RemarkLevel,

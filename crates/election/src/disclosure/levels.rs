@@ -40,7 +40,7 @@ pub enum Remark<'a> {
     CouldChange,
     /// A candidate with a staff member's name won a seat or tied for one.
     NamesakeWon,
-    /// Local law puts the figures in doubt, for example because they omit the official platform.
+    /// Local law puts the result in doubt, for example because it omits the official platform.
     LocalLaw,
     LongVotingPeriod,
     MissingCosigner,

@@ -35,10 +35,8 @@ pub fn describe_warning(
     poll: &Poll,
     disclosure: &Disclosure,
 ) -> Result<Option<Text<String>>> {
-    let caveat = caveats::list(ctx, poll)?.into_iter().next();
-    let local_cause = caveat.as_ref().map(Caveat::headline);
     if disclosure.level() != Level::Warning {
-        return Ok(local_cause.map(|cause| join(&[cause])));
+        return Ok(None);
     }
 
     let status = match rulings::find_awaited(ctx, poll)? {
@@ -55,6 +53,8 @@ pub fn describe_warning(
         rulings.iter().any(|ruling| ruling.proposal.kind == kind && ruling.state == state)
     };
 
+    let caveat = caveats::list(ctx, poll)?.into_iter().next();
+    let local_cause = caveat.as_ref().map(Caveat::headline);
     let recount = has_ruling(RulingKind::Recount, RulingState::Confirmed).then_some(RECOUNTED);
     let causes = [
         // No other cause says that the figures are incomplete.

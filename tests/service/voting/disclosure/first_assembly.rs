@@ -56,6 +56,7 @@ fn a_failed_covenant_is_a_warning_until_another_poll_adopts_it(server: &Server) 
 
     let result = read_result(&open);
     assert_eq!(result["headline_warning"]["zh"], "业主大会尚未成立");
+    assert_eq!(result["disclosure"]["clean"], false);
     let warning = result["place_warning"]["zh"].as_str().unwrap();
     assert!(warning.starts_with("管理规约没有通过。按《吉林省物业管理条例》第 29 条"), "{warning}");
     for text in read_printouts(&open) {

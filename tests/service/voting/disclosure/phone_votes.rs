@@ -29,14 +29,14 @@ fn assert_no_warning(open: &Open<'_>) {
     assert_eq!([result.get("place_warning"), result.get("headline_warning")], [None, None]);
 }
 
-fn a_changchun_result_repeats_the_warning_but_stays_clean(server: &Server) {
+fn a_changchun_result_repeats_the_warning_and_is_not_clean(server: &Server) {
     let open = vote_by_phone(server, publish(server, "jilin-changchun"));
     open.step("publish-result").ok(200);
 
     let result = read_result(&open);
     assert_contains(&result["place_warning"].to_string(), &[WARNING, "长春市", "第 24 条"]);
     assert_eq!(result["headline_warning"]["zh"], "手机投票可能不被认可");
-    assert_eq!(result["disclosure"]["clean"], true);
+    assert_eq!(result["disclosure"]["clean"], false);
 
     for text in read_printouts(&open) {
         assert_eq!(text.matches(WARNING).count(), 1, "{text}");
@@ -69,7 +69,7 @@ fn phone_votes_elsewhere_in_jilin_get_no_warning(server: &Server) {
 }
 
 stories!(
-    a_changchun_result_repeats_the_warning_but_stays_clean,
+    a_changchun_result_repeats_the_warning_and_is_not_clean,
     a_changchun_result_without_phone_votes_has_no_warning,
     a_changchun_poll_from_an_earlier_release_has_no_warning,
     phone_votes_elsewhere_in_jilin_get_no_warning,

@@ -97,15 +97,13 @@ struct PollResult {
     certified: Certificate,
     disclosure: ResultDisclosure,
     /// The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
-    /// poll valid. Present if the disclosure's `level` is `warning`, or if there is a
-    /// `place_warning`.
+    /// poll valid. Present if the disclosure's `level` is `warning`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     headline_warning: Option<BilingualText>,
     /// The warnings about local law to show beside the result, one on each line. They say that the
     /// result is `partial`, that Yepiao does not apply the local rules, that a first assembly has
-    /// not adopted its rules, or that phone votes may not be accepted. The last two do not affect
-    /// the disclosure.
+    /// not adopted its rules, or that phone votes may not be accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     place_warning: Option<BilingualText>,

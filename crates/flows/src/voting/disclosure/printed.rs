@@ -2,7 +2,7 @@
 
 use yepiao_election::disclosure::{Level, Line};
 
-use super::{caveats, second_tally};
+use super::second_tally;
 use crate::voting::polls::Poll;
 use crate::{Context, Result};
 
@@ -54,12 +54,6 @@ pub fn load_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<PrintedDisclos
     };
     for line in super::load(ctx, poll)?.lines {
         printed.add(line);
-    }
-
-    // The other caveats are lines of the disclosure.
-    for caveat in caveats::list(ctx, poll)?.iter().filter(|caveat| !caveat.concerns_count()) {
-        let [zh, _] = caveat.explain();
-        printed.warnings.push(zh);
     }
     if let Some(tally) = second_tally::load(ctx, poll)? {
         printed.second_tally = tally.into_printed();

@@ -23,7 +23,7 @@ pub(super) fn list_lines(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Line>
     if let Some(text) = early_end::describe(ctx, poll)? {
         lines.push(Line::new(Remark::ShortPeriod, text));
     }
-    for caveat in caveats::list(ctx, poll)?.iter().filter(|caveat| caveat.concerns_count()) {
+    for caveat in caveats::list(ctx, poll)? {
         lines.push(Line::new(Remark::LocalLaw, caveat.explain()));
     }
     Ok(lines)
