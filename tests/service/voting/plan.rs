@@ -3,6 +3,7 @@
 use crate::builders::drafts::{DAY, ROLL, election, time};
 use crate::builders::nominations::{form, id_number, roll};
 use crate::builders::notices::{begun, filled, seen};
+use crate::builders::polls::step;
 use crate::builders::{
     BOARDS, Nominee, Stage, TRUSTEES, find_task, next_code, read_list, request_freeze, rfc3339,
 };
@@ -247,12 +248,23 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
             .map(|one| one["number"].clone())
             .collect();
 
-    // Warnings do not block the step.
-    poll.step(
-        "publish-candidates",
-        &json!({ "rule": "strokes", "order": numbers, "reason": "按报名先后" }),
-    )
-    .ok(200);
+    // The posted deadline blocks the step until a new call corrects it. Other warnings do not.
+    let order = json!({ "rule": "strokes", "order": numbers, "reason": "按报名先后" });
+    poll.step("publish-candidates", &order).problem(409, "nominations_open");
+    let next = read_timeline(chair, &path)["next"].clone();
+    assert_eq!(next["blockers"][0]["code"], "nominations_open");
+    assert_eq!(time(next["earliest"].as_str().unwrap()), ends());
+
+    let (notice, mut draft) = begun(chair, &path, &json!({ "kind": "call_for_candidates" }));
+    let day = |offset: i64| rfc3339(server.now().as_millisecond() + offset * DAY)[..10].to_owned();
+    draft["window"] = json!({ "from": day(-1), "until": day(1) });
+    chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
+    request_freeze(chair, &notice, "\"2\"").ok(200);
+    poll.step("publish-candidates", &order).problem(409, "nominations_open");
+
+    server.wait(u32::try_from((ends() - server.now().as_millisecond()) / 1000 + 1).unwrap());
+    let chair = &server.sign_in(&chair.login, PASSWORD);
+    step(chair, &path, "publish-candidates", &order).ok(200);
 
     let warns_of = |trustees: [&str; 3]| {
         chair
@@ -392,6 +404,7 @@ fn every_code_that_can_block_a_step_has_a_call_that_removes_it() {
         namesakes_unanswered overlaps_undecided poll_too_large objections_unanswered period_runs \
         calendar \
         notice_not_posted nominee_in_doubt nominations_undecided no_candidates nothing_asked \
+        nominations_open \
         candidates_changed candidates_differ not_nominated no_election not_small too_few_offers \
         package_unsound roll_not_frozen roll_differs other_rules too_early too_late no_opening \
         opening_differs vote_window trustees_missing voters_not_frozen points_missing \

@@ -263,6 +263,11 @@ const HINTS: &[(&[&str], Text)] = &[
         "See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with \
          `POST …/nominations/{nomination}/reviews`.",
     ]),
+    (&["nominations_open"], [
+        "等到 `GET …/road` 中的 `next.earliest`，或者用 `POST …/notices` 另写一份 `call_for_candidates`，改正 `window` 后定稿。",
+        "Wait until `next.earliest` in `GET …/road`, or draft a new `call_for_candidates` with \
+         `POST …/notices`, correct its `window` and freeze it.",
+    ]),
     (&["review_decided"], [
         "如果要重新审核，调用 `POST …/nominations/{nomination}/reopen`。",
         "To review it again, call `POST …/nominations/{nomination}/reopen`.",

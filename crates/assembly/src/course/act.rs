@@ -1,5 +1,6 @@
 //! The actions on a poll, with the evidence that each needs.
 
+use jiff::civil::Date;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::json::JsonFault;
 use yepiao_election::log::opening::Opening;
@@ -54,6 +55,8 @@ pub enum Action {
         count: u32,
         /// Nominations that are not decided.
         undecided: u32,
+        /// The last day for nominations, if a call for candidates has promised one.
+        last_nomination_day: Option<Date>,
     },
     /// Announces the meeting (会议公告).
     Announce {

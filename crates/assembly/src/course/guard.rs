@@ -1,5 +1,6 @@
 //! All state transitions of a poll, with their conditions.
 
+use jiff::civil::Date;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::rules::{Period, RuleSet, Rules};
 use yepiao_election::text::check_text;
@@ -92,9 +93,12 @@ impl Step<'_> {
                 Ok(())
             }
             (
-                Action::PublishCandidates { candidates, count, undecided },
+                Action::PublishCandidates { candidates, count, undecided, last_nomination_day },
                 Phase::Nominating | Phase::CandidatesPublished,
-            ) => self.publish_candidates(*candidates, *count, *undecided),
+            ) => {
+                self.check_nominations_ended(*last_nomination_day)?;
+                self.publish_candidates(*candidates, *count, *undecided)
+            }
             (
                 Action::Announce { package, frozen_roll, objections, opens, closes },
                 Phase::RollPublished | Phase::CandidatesPublished,
@@ -207,6 +211,14 @@ impl Step<'_> {
             )?;
         }
         Ok(())
+    }
+
+    /// Publishing closes nominations, so an early list would shut out owners who rely on the call.
+    fn check_nominations_ended(&self, last_day: Option<Date>) -> Result<(), CourseRefusal> {
+        let Some(last_day) = last_day else { return Ok(()) };
+
+        let end = self.rules.calendar.value.end_of(last_day);
+        ensure(end.is_ok_and(|end| self.act.at >= end), CourseRefusal::NominationsOpen { last_day })
     }
 
     fn publish_candidates(

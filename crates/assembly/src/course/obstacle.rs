@@ -110,7 +110,11 @@ impl Course {
             (CourseRefusal::TooLate, Action::Announce { opens, .. }) => *opens = act.at,
             // Voting opens automatically only at the announced time, so waiting does not help.
             (CourseRefusal::PeriodRuns { .. }, Action::Open { .. }) => return false,
-            (CourseRefusal::PeriodRuns { last_day, .. }, _) => {
+            (
+                CourseRefusal::PeriodRuns { last_day, .. }
+                | CourseRefusal::NominationsOpen { last_day },
+                _,
+            ) => {
                 let Ok(end) = set.calendar.value.end_of(last_day) else { return false };
                 act.at = end;
             }

@@ -29,6 +29,11 @@ pub enum CourseRefusal {
     NoCandidates,
     /// Some nominations are still under review.
     NominationsUndecided(u32),
+    /// The call for candidates still invites nominations.
+    NominationsOpen {
+        /// The last day that it names.
+        last_day: Date,
+    },
     /// No roll is frozen.
     RollNotFrozen,
     /// The frozen roll, or the package's, is not the published one.
@@ -139,6 +144,7 @@ impl CourseRefusal {
             Self::ObjectionsUnanswered(_) => "objections_unanswered",
             Self::NoCandidates => "no_candidates",
             Self::NominationsUndecided(_) => "nominations_undecided",
+            Self::NominationsOpen { .. } => "nominations_open",
             Self::RollNotFrozen => "roll_not_frozen",
             Self::RollDiffers => "roll_differs",
             Self::CandidatesDiffer => "candidates_differ",
@@ -213,6 +219,16 @@ impl CourseRefusal {
             Self::NominationsUndecided(count) => [
                 format!("还有 {count} 份报名没有审核完，请先审核。"),
                 format!("Review the remaining nominations first ({count})."),
+            ],
+            Self::NominationsOpen { last_day } => [
+                format!(
+                    "报名到 {last_day} 24:00 才截止，请截止以后再公布。日期写错了的，请在「公告与异议」里重新写一份报名通知。"
+                ),
+                format!(
+                    "Wait until nominations close at the end of {last_day}. If that date is wrong, \
+                     write a new call for candidates under “Notices”.",
+                    last_day = english_date(*last_day)
+                ),
             ],
             Self::RollNotFrozen => {
                 plain("名册还没有公示；请先公示名册。", "Publish the roll first.")

@@ -48,7 +48,12 @@ fn publish_roll() -> Action {
 }
 
 fn publish_candidates(list: &str) -> Action {
-    Action::PublishCandidates { candidates: digest(list), count: 7, undecided: 0 }
+    Action::PublishCandidates {
+        candidates: digest(list),
+        count: 7,
+        undecided: 0,
+        last_nomination_day: None,
+    }
 }
 
 fn announce(candidates: Option<&str>) -> Action {
@@ -382,6 +387,7 @@ fn each_unmet_precondition_returns_its_error() {
         candidates: digest("candidates"),
         count,
         undecided,
+        last_nomination_day: None,
     };
 
     for (phase, act, refusal) in [

@@ -7,7 +7,6 @@ use yepiao_assembly::course::{
 use yepiao_assembly::plan::Voting;
 use yepiao_assembly::role::Role;
 use yepiao_election::outcome::least_participation;
-use yepiao_election::package::candidates_digest;
 use yepiao_election::weight::Weight;
 use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::upkeep::overview::{self, Preparations};
@@ -26,7 +25,7 @@ use crate::voting::polls::{
     AnnouncementDay, CalendarPlan, Milestone, Poll, list_milestones, notice_posted_since,
 };
 use crate::voting::{nominations, opening, polls, rulings};
-use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 const HALF_HOUR: TimeDelta = TimeDelta::minutes(30);
 
@@ -327,13 +326,8 @@ fn build_publish_roll_step(
 
 fn build_publish_candidates_step(ctx: &mut Context<'_>, poll: &Poll) -> Result<UpcomingStep> {
     let (candidates, undecided) = nominations::preview_candidates(ctx, poll)?;
-    let digest = candidates_digest(&[&candidates]).or_corrupt("polls.candidates")?;
-    let count = u32::try_from(candidates.len()).unwrap_or(u32::MAX);
-    Ok(build_chair_step(
-        ctx,
-        poll,
-        Action::PublishCandidates { candidates: digest, count, undecided },
-    ))
+    let action = polls::build_candidates_action(ctx, poll, &candidates, undecided)?;
+    Ok(build_chair_step(ctx, poll, action))
 }
 
 fn build_announce_step(

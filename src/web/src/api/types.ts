@@ -18680,8 +18680,7 @@ export interface components {
             disclosure: components["schemas"]["ResultDisclosure"];
             /**
              * @description The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
-             *     poll valid. Present if the disclosure's `level` is `warning`, or if there is a
-             *     `place_warning`.
+             *     poll valid. Present if the disclosure's `level` is `warning`.
              */
             headline_warning?: components["schemas"]["Words"];
             /** @description What each item has decided, in ballot order. Use this to name the winners. */
@@ -18700,8 +18699,7 @@ export interface components {
             /**
              * @description The warnings about local law to show beside the result, one on each line. They say that the
              *     result is `partial`, that Yepiao does not apply the local rules, that a first assembly has
-             *     not adopted its rules, or that phone votes may not be accepted. The last two do not affect
-             *     the disclosure.
+             *     not adopted its rules, or that phone votes may not be accepted.
              */
             place_warning?: components["schemas"]["Words"];
             /** @description The poll's id. */
@@ -19591,10 +19589,7 @@ export interface components {
          *     could change the outcome.
          */
         ResultDisclosure: {
-            /**
-             * @description Whether there is no warning and no note about the count. The first of the `lines` then says
-             *     so. A warning about what local law requires besides the count leaves it true.
-             */
+            /** @description Whether there is no warning and no note. The first of the `lines` then says so. */
             clean: boolean;
             /** @description Whether the outcome of any item is uncertain, or depends on how blank ballots are counted. */
             could_change: boolean;
@@ -31686,6 +31681,7 @@ export interface operations {
             404: components["responses"]["NotFound"];
             /**
              * @description - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
+             *     - [`nominations_open`](/problems/nominations_open), for example: Wait until nominations close at the end of 15 April 2026. If that date is wrong, write a new call for candidates under “Notices”. Wait until `next.earliest` in `GET …/road`, or draft a new `call_for_candidates` with `POST …/notices`, correct its `window` and freeze it.
              *     - [`nominations_undecided`](/problems/nominations_undecided), for example: Review the remaining nominations first (3). See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with `POST …/nominations/{nomination}/reviews`.
              *     - [`no_candidates`](/problems/no_candidates), for example: There are no candidates yet. At least one nomination must be approved first. See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with `POST …/nominations/{nomination}/reviews`.
              *     - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.

@@ -60,6 +60,7 @@ samples! { CourseRefusal:
     Self::ObjectionsUnanswered(3),
     Self::NoCandidates,
     Self::NominationsUndecided(3),
+    Self::NominationsOpen { last_day: date(2026, 4, 15) },
     Self::RollNotFrozen,
     Self::RollDiffers,
     Self::CandidatesDiffer,

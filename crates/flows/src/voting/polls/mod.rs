@@ -94,10 +94,12 @@ pub(crate) use staff::{
     dismiss_from_all_polls, list_serving_tellers, list_spare_tellers,
 };
 pub use staff::{appoint, dismiss, list_staff};
+pub(crate) use steps::{
+    build_candidates_action, cancel_by_ruling, count_unanswered, needs_ruling_to_cancel,
+};
 pub use steps::{
     cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates,
 };
-pub(crate) use steps::{cancel_by_ruling, count_unanswered, needs_ruling_to_cancel};
 pub(crate) use strikes::{
     NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate,
 };

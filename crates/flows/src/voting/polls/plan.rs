@@ -118,6 +118,17 @@ fn find_nomination_deadline(
     })
 }
 
+/// Returns the last day for nominations if it comes from a call for candidates. The default
+/// deadline does not bind the chair, because no notice has promised it.
+pub(super) fn find_promised_nomination_day(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<Date>> {
+    let deadline = read_history(ctx, poll)?.and_then(|history| history.nomination_until);
+    let promised = notices::find_nomination_dates(ctx, poll)?.map(|(_, until)| until);
+    Ok(deadline.filter(|_| deadline == promised))
+}
+
 /// A proposed calendar.
 #[derive(Debug, Default)]
 pub struct CalendarPlan {

@@ -39,8 +39,7 @@ pub fn publish_candidates(
     undecided: u32,
 ) -> Result<()> {
     poll.election().ok_or(Refusal::NothingToElect)?;
-    let digest = candidates_digest(&[&candidates]).or_corrupt("polls.candidates")?;
-    let count = u32::try_from(candidates.len()).unwrap_or(u32::MAX);
+    let action = build_candidates_action(ctx, poll, &candidates, undecided)?;
     poll.set_candidates(Some(candidates))?;
 
     // Check that these candidates can be printed on a ballot. Otherwise the problem would appear
@@ -48,13 +47,22 @@ pub fn publish_candidates(
     let community = communities::get(ctx, access)?;
     poll.draft_package(&community).check_draft(&poll.rules).map_err(|_| Refusal::PackageUnsound)?;
 
-    apply(
-        ctx,
-        access,
-        poll,
-        Action::PublishCandidates { candidates: digest, count, undecided },
-        WaiverReasons::default(),
-    )
+    apply(ctx, access, poll, action, WaiverReasons::default())
+}
+
+/// Describes the publication of these candidates to the poll's state machine.
+pub(crate) fn build_candidates_action(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    candidates: &[Candidate],
+    undecided: u32,
+) -> Result<Action> {
+    Ok(Action::PublishCandidates {
+        candidates: candidates_digest(&[candidates]).or_corrupt("polls.candidates")?,
+        count: u32::try_from(candidates.len()).unwrap_or(u32::MAX),
+        undecided,
+        last_nomination_day: super::plan::find_promised_nomination_day(ctx, poll)?,
+    })
 }
 
 /// Moves the poll back to an earlier state, with a public reason.

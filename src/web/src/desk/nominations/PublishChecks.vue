@@ -4,17 +4,20 @@ import { CircleCheck, CircleX, Info, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { t } from '../../i18n/index.ts';
+import type { Bilingual } from '../../i18n/text.ts';
 import '../timeline/timeline.css';
+import { withShortDays } from '../timeline/dates.ts';
 import { describeWarning } from '../timeline/warnings.ts';
 import { describeAccepted, describeRemaining, TEXTS } from './list-words.ts';
 import { candidatesPath, findCommitteeItem, listAccepted, type Election, type Place } from './nominations.ts';
-import { FORMS_LEFT_OUT, listNotes, listWarnings } from './publish-checks.ts';
+import { findOpenCall, FORMS_LEFT_OUT, listNotes, listWarnings } from './publish-checks.ts';
 import { describeDismissedForms } from './unchecked.ts';
 
 const { election } = defineProps<{ place: Place; election: Election }>();
 
 const accepted = computed<number>(() => listAccepted(election).length);
 const seats = computed<number>(() => findCommitteeItem(election.poll)?.seats ?? 0);
+const openCall = computed<Bilingual | undefined>(() => findOpenCall(election));
 const firstForm = computed<string | undefined>(() => election.uncheckedForms.items[0]?.nomination.id);
 </script>
 
@@ -22,6 +25,10 @@ const firstForm = computed<string | undefined>(() => election.uncheckedForms.ite
   <section class="checks">
     <h3>{{ t(TEXTS.checks) }}</h3>
     <ul class="icon-lines">
+      <li v-if="openCall" class="is-warn">
+        <AppIcon :icon="CircleX" />
+        <b>{{ t(withShortDays(openCall)) }}</b>
+      </li>
       <li v-if="election.proposal.undecided > 0" class="is-warn">
         <AppIcon :icon="CircleX" />
         <b>{{ t(describeRemaining(election.proposal.undecided)) }}</b>

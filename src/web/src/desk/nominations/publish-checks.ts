@@ -5,8 +5,14 @@ import { describeOmittedForms } from './unchecked.ts';
 
 export const FORMS_LEFT_OUT = 'forms_left_out';
 
+/** Explains that the deadline in the call for candidates is still to come. */
+export const findOpenCall = ({ timeline }: Election): Warning['words'] | undefined =>
+  timeline.next?.blockers.find(({ code }) => code === 'nominations_open')?.words;
+
 export function isBlocked(election: Election): boolean {
   const { undecided, doubts } = election.proposal;
+  if (findOpenCall(election)) return true;
+
   return undecided > 0 || doubts.length > 0 || listAccepted(election).length === 0;
 }
 
@@ -22,7 +28,8 @@ export function listNotes(election: Election): Pick<Warning, 'words' | 'advice'>
 }
 
 export function listWarnings(election: Election): Warning[] {
-  const warnings = listStepWarnings(election).filter((warning) => !isForInformation(warning));
+  const repeatsBlocker = ({ code }: Warning): boolean => code === 'nomination_runs' && !!findOpenCall(election);
+  const warnings = listStepWarnings(election).filter((one) => !isForInformation(one) && !repeatsBlocker(one));
   const { count: omitted = 0 } = election.uncheckedForms;
   if (omitted === 0) return warnings;
 
