@@ -716,7 +716,8 @@ fn an_entry_cannot_publish_an_id_number(server: &Server) {
         community.chair.post(&community.path("board"), &entry)
     };
 
-    for number in ["990104196002010120", "990104 19600201 0120", "11010519491231002x"] {
+    let mistyped = "990104196002010121";
+    for number in ["990104196002010120", "990104 19600201 0120", "11010519491231002x", mistyped] {
         let refused =
             post(&format!("欠费业主，身份证{number}，请速交费。")).problem(422, "field_invalid");
         assert_eq!(refused["errors"][0]["code"], "id_number", "{number}");

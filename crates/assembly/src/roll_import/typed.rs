@@ -43,9 +43,9 @@ pub fn number(typed: &str) -> Option<Identity> {
     }
 }
 
-/// Whether this is the 18-character number of an ID card, with a valid birth date and check digit.
+/// Whether a number is an ID card's. One with a typo still gives away a birthday and birthplace.
 pub fn is_id_card(typed: &str) -> bool {
-    identity::is_card(&identity::written(typed))
+    identity::resembles_card(&identity::written(typed))
 }
 
 /// Finds the phone numbers in a text as an import does, which leaves out what it cannot read. Also

@@ -194,11 +194,21 @@ fn parse_id_card(number: &str) -> Option<(String, Date)> {
         _ => return None,
     };
 
+    let born = read_birth_date(&number)?;
+    let fits = card_check_digit(number.get(..17)?)? == number.chars().last()?;
+    fits.then_some((number, born))
+}
+
+fn read_birth_date(number: &str) -> Option<Date> {
     let part = |from: usize, to: usize| number.get(from..to)?.parse::<i16>().ok();
     let small = |from, to| i8::try_from(part(from, to)?).ok();
     let born = Date::new(part(6, 10)?, small(10, 12)?, small(12, 14)?).ok()?;
-    let fits = card_check_digit(number.get(..17)?)? == number.chars().last()?;
-    (fits && born.year() >= 1850).then_some((number, born))
+    (born.year() >= 1850).then_some(born)
+}
+
+/// Whether the text has the length of an ID card number, and a date of birth in the right place.
+pub(in crate::roll_import) fn resembles_card(text: &str) -> bool {
+    text.len() == 18 && read_birth_date(text).is_some_and(|born| born.year() < 2100)
 }
 
 /// Whether the text is a valid 18-digit ID card number.
