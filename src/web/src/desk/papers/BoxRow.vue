@@ -113,6 +113,7 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
           v-if="box?.seal"
           v-model="fields.reason"
           :label="t(SEALS.reason)"
+          :hint="t(SEALS.differenceIsPublished)"
           :most="100"
           :wrong="wrong['reason']"
         />

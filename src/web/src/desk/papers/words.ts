@@ -335,6 +335,10 @@ export const SEALS = {
     ),
   ),
   reason: bilingual('为什么要改（会公开）', 'Reason for the correction (published)'),
+  differenceIsPublished: bilingual(
+    '改动的数目会作为存疑选票写进结果。多到可能改变结果的，结果上会有警告。',
+    'The result lists any difference as doubtful ballots, and carries a warning if they could change the outcome.',
+  ),
   describe: bilingual('填好了，请另一位确认', 'Save it for the other teller'),
   waiting: bilingual('等另一位计票人确认', 'Waiting for the other teller'),
   confirm: bilingual('我是另一位，确认无误', 'Confirm as the second person'),
