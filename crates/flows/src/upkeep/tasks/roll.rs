@@ -37,6 +37,10 @@ const REVIEW_OWNER_CHANGE: Template = Template {
             "{} 的业主变更要第二个人复核",
             "The change of owner for {} needs a second reviewer",
         ],
+        hint: [
+            "复核通过以后，变更才用于这次表决",
+            "The change applies to this poll only once it is approved",
+        ],
         screen: Screen::Poll("heirs"),
         ..REVIEW_LATE_OWNER.wording
     },

@@ -78,7 +78,11 @@ async function showEntry(): Promise<void> {
       >
         {{ t(room(change.unit)) }} · {{ t(TEXTS.enteredBy(change.entered_by)) }}
       </SecondReview>
-      <RouterLink v-if="change.review.state === 'approved'" class="button" :to="linkToFlat(community, change.unit)">
+      <RouterLink
+        v-if="change.review.state === 'approved' && change.review.added?.length"
+        class="button"
+        :to="linkToFlat(community, change.unit)"
+      >
         {{ t(TEXTS.toFlat) }}
       </RouterLink>
       <RouterLink v-else-if="change.claim_number" :to="linkTo(`claims?claim=${change.claim_number}`, community)">

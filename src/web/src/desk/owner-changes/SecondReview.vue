@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** A second person decides whether a change of owners applies to a poll that has been announced. */
+import { computed } from 'vue';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
@@ -7,11 +8,11 @@ import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
-import { TEXTS } from './words.ts';
+import { REMOVAL_TEXTS, TEXTS } from './words.ts';
 
 type Verdict = Schema<'SecondVerdict'>;
 
-const { community, subject } = defineProps<{
+const { community, subject, review } = defineProps<{
   community: string;
   subject: { claim: string } | { poll: string; change: string };
   review: Schema<'SecondReview'>;
@@ -20,6 +21,7 @@ const { community, subject } = defineProps<{
 const emit = defineEmits<{ reviewed: [state: 'approved' | 'declined'] }>();
 
 const { sending, problem, key, send } = useForm();
+const texts = computed<typeof TEXTS>(() => (review.removed?.length && !review.added?.length ? REMOVAL_TEXTS : TEXTS));
 
 function submit(verdict: Verdict): Promise<unknown> {
   const header = key([subject, verdict]);
@@ -43,23 +45,23 @@ const decide = (verdict: Verdict): Promise<void> =>
 </script>
 
 <template>
-  <h2><slot>{{ t(TEXTS.heading) }}</slot></h2>
-  <p v-if="review.added?.length"><b>{{ t(labelled(TEXTS.added, review.added.join('、'))) }}</b></p>
-  <p v-if="review.removed?.length">{{ t(labelled(TEXTS.removed, review.removed.join('、'))) }}</p>
-  <p v-if="review.added?.some((name) => review.removed?.includes(name))">{{ t(TEXTS.namesake) }}</p>
+  <h2><slot>{{ t(texts.heading) }}</slot></h2>
+  <p v-if="review.added?.length"><b>{{ t(labelled(texts.added, review.added.join('、'))) }}</b></p>
+  <p v-if="review.removed?.length">{{ t(labelled(texts.removed, review.removed.join('、'))) }}</p>
+  <p v-if="review.added?.some((name) => review.removed?.includes(name))">{{ t(texts.namesake) }}</p>
   <template v-if="review.state === 'waiting' && mayDecide && !review.is_confirmed_by_caller">
-    <p>{{ t(TEXTS.how) }}</p>
+    <p>{{ t(texts.how) }}</p>
     <FormProblem :problem="problem" />
     <div class="actions">
       <button type="button" class="button main" :disabled="sending" @click="decide('approve')">
-        {{ t(TEXTS.approve) }}
+        {{ t(texts.approve) }}
       </button>
       <button type="button" class="button danger" :disabled="sending" @click="decide('decline')">
-        {{ t(TEXTS.decline) }}
+        {{ t(texts.decline) }}
       </button>
     </div>
   </template>
   <p v-else class="panel" :class="review.state === 'approved' ? 'good' : 'warn'" role="status">
-    {{ t(TEXTS[review.state]) }}
+    {{ t(texts[review.state]) }}
   </p>
 </template>

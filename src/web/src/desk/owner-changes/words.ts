@@ -55,3 +55,24 @@ export const TEXTS = {
     'Declined, so this poll keeps the previous owners. The new owner can register again with better documents.',
   ),
 };
+
+/** Replaces the review's texts if nobody takes the former owner's place, as after a death. */
+export const REMOVAL_TEXTS: typeof TEXTS = {
+  ...TEXTS,
+  heading: bilingual('这位业主已去世，或者不再是业主了吗？', 'Has this owner died, or ceased to own the flat?'),
+  removed: bilingual('不能再投票', 'No longer able to vote'),
+  how: bilingual(
+    '请您亲自再看一遍证明。确认以后，已经投出的票不变，公开页会写明房号和两位核对人。',
+    'Check the documents yourself. If you confirm, the public page lists the flat and both reviewers. A ballot already cast still counts.',
+  ),
+  approve: bilingual('证明属实，确认', 'Confirm'),
+  waiting: bilingual(
+    '还要请另一位同事用自己的账号登录，在“今天”点“去复核”。复核以前，这次表决仍按原来的业主。',
+    'Another colleague must sign in with their own account and choose Review under Today. Until then, this poll keeps the previous owners.',
+  ),
+  approved: bilingual(
+    '复核通过。这一户还有别的业主的，由他们投票；没有的，继承人或新业主登记以后才能投票。',
+    'Confirmed. Any remaining owner can vote for the flat. Otherwise, the heir or new owner must register first.',
+  ),
+  declined: bilingual('复核没有通过，这次表决仍按原来的业主。', 'Declined, so this poll keeps the previous owners.'),
+};
