@@ -159,6 +159,53 @@ fn an_owner_keeps_her_phone_vote_until_namesakes_have_all_her_flats(server: &Ser
     assert!(!fixture.accepts_sms_code());
 }
 
+fn a_seller_who_keeps_a_parking_space_cannot_vote_as_her_namesake(server: &Server) {
+    let id = number(0);
+    let roll = format!(
+        "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码\n\
+         1,1,101,住宅,80.00,业主甲,{id}\n1,1,B1,车位,12.00,业主甲,{id}\n"
+    );
+    let fixture = StaffedPoll::open(server, announce(server, &roll));
+    fixture.set_id_number("101", 900);
+    fixture.approve_all();
+
+    fixture.use_check(&fixture.check("B1", "业主甲"), 0).problem(409, "vote_not_divisible");
+    fixture.assert_votes(&fixture.check("101", "业主甲"), 0);
+}
+
+/// The owner sells 101 to a namesake and 102 to somebody else. `first` is approved first.
+fn assert_session_ends_with_last_flat(server: &Server, first: usize) {
+    let fixture = StaffedPoll::with_one_owner(server, &["101", "102"]);
+    let open = &fixture.open;
+    fixture.set_id_number("101", 900);
+    server.wait(1);
+    fixture.rename("102", &["李秀英"]);
+
+    fixture.review(&fixture.member, &fixture.list_waiting()[first], "approve").ok(204);
+    assert!(fixture.accepts_sms_code());
+    let token = open.token(&fixture.teller, &open.voters[0]);
+
+    fixture.approve_all();
+    open.cast(&token, &open.ballot(&open.voters[0], 0, 1), None).problem(401, "cast_session_ended");
+}
+
+fn a_sellers_session_ends_if_her_namesake_is_approved_first(server: &Server) {
+    assert_session_ends_with_last_flat(server, 0);
+}
+
+fn a_sellers_session_ends_if_her_namesake_is_approved_last(server: &Server) {
+    assert_session_ends_with_last_flat(server, 1);
+}
+
+fn an_id_number_added_after_the_freeze_reveals_a_sale_to_a_namesake(server: &Server) {
+    let fixture = StaffedPoll::open(server, announce(server, &ROLL.replace("王建国", "业主甲")));
+    fixture.set_id_number("101", 7);
+    assert!(fixture.list_waiting().is_empty());
+
+    fixture.set_id_number("101", 900);
+    assert_eq!(fixture.list_waiting().len(), 1);
+}
+
 fn a_new_owner_votes_once_a_second_person_has_approved(server: &Server) {
     let mut fixture = StaffedPoll::open(server, announce(server, ROLL));
     let frozen_roll = fixture.read_public()["roll"].clone();
@@ -439,6 +486,10 @@ fn an_owner_is_checked_again_after_the_witness_reprints_a_slip(server: &Server) 
 stories!(
     a_sale_to_a_namesake_takes_the_vote_from_the_seller,
     an_owner_keeps_her_phone_vote_until_namesakes_have_all_her_flats,
+    a_seller_who_keeps_a_parking_space_cannot_vote_as_her_namesake,
+    a_sellers_session_ends_if_her_namesake_is_approved_first,
+    a_sellers_session_ends_if_her_namesake_is_approved_last,
+    an_id_number_added_after_the_freeze_reveals_a_sale_to_a_namesake,
     a_new_owner_votes_once_a_second_person_has_approved,
     a_seller_is_flagged_and_then_loses_the_vote,
     a_ballot_cast_before_a_sale_stands,

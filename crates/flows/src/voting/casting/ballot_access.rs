@@ -101,7 +101,8 @@ impl Votes {
         let others = held
             .filter(|position| Some(*position) != own)
             .filter_map(|position| self.all.get(*position))
-            .filter(|vote| late_owners::has_name(&vote.owners.names, &owner.name));
+            .filter(|vote| late_owners::has_name(&vote.owners.names, &owner.name))
+            .filter(|vote| !vote.owners.is_namesake(&owner.name));
         own.and_then(|position| self.all.get(*position)).into_iter().chain(others).collect()
     }
 }

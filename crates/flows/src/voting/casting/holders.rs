@@ -357,11 +357,11 @@ impl ExpectedOwners {
 
     /// Refuses unless this owner of `unit` may cast the ballot by themselves.
     pub(crate) fn check_person(&self, name: &str, unit: &UnitAddress) -> Result<(), Refusal> {
-        let buyers = self.sales_to_namesakes.get(unit);
-        let has_bought_part =
-            buyers.is_some_and(|buyers| has_name(buyers, name)) && !self.is_namesake(name);
+        // If a buyer and a seller share a name, only the unit shows which of them this is.
+        let is_buyer = self.sales_to_namesakes.get(unit).is_some_and(|names| has_name(names, name));
+        let is_voter = has_name(&self.names, name) && is_buyer == self.is_namesake(name);
         let is_in_doubt = self.waiting.iter().any(|change| change.content.replaces(name));
-        if has_name(&self.names, name) && !is_in_doubt && !has_bought_part {
+        if is_voter && !is_in_doubt {
             if self.is_developer { Err(Refusal::WitnessOnly) } else { self.check_may_vote() }
         } else if self.waiting.iter().any(|change| has_name(&change.content.added, name)) {
             Err(Refusal::OwnerChangePending)
