@@ -1,6 +1,7 @@
 //! Tests that the committee's seats and roles follow ties, by-elections and court orders.
 
 use super::again::announce_revote;
+use crate::builders::notices::{begun, filled, request_freeze};
 use crate::builders::polls::step;
 use crate::builders::rulings::{order, recount, revoke};
 use crate::builders::terms::{current, names, term_body};
@@ -317,6 +318,23 @@ fn begin_revote_without_candidates(tied: &Open<'_>, version: &Value) -> String {
     revote
 }
 
+fn a_revote_neither_needs_nor_waits_for_a_call_for_candidates(server: &Server) {
+    let (tied, version) = elect_four(server);
+    let chair = &tied.poll.chair;
+    let revote = begin_revote(&tied);
+    step(chair, &revote, "publish-roll", &json!({ "roll_version": version })).ok(200);
+    let warnings = chair.get(&format!("{revote}/road")).ok(200)["warnings"].to_string();
+    assert!(warnings.contains("notice_unwritten"), "{warnings}");
+    assert!(!warnings.contains("call_for_candidates"), "{warnings}");
+
+    let (call, draft) = begun(chair, &revote, &json!({ "kind": "call_for_candidates" }));
+    chair.put(&call, "\"1\"", &filled(&draft, &json!(["东门"]))).ok(200);
+    request_freeze(chair, &call, "\"2\"").ok(200);
+    step(chair, &revote, "open-nomination", &json!({ "override_reason": "名册没有变化" })).ok(200);
+
+    step(chair, &revote, "publish-candidates", &json!({ "rule": "strokes" })).ok(200);
+}
+
 fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
     let (tied, version) = elect_four(server);
     let chair = &tied.poll.chair;
@@ -552,6 +570,7 @@ fn a_revote_seats_nobody_if_a_recount_changes_who_is_tied(server: &Server) {
 }
 
 stories!(
+    a_revote_neither_needs_nor_waits_for_a_call_for_candidates,
     a_revote_seats_nobody_if_a_recount_changes_who_is_tied,
     an_order_suspends_the_roles_of_the_committee_until_it_is_revoked,
     revoking_an_order_from_the_objection_period_starts_the_term,

@@ -142,7 +142,8 @@ const fn first_phase(kind: Kind, needed_in: Phase) -> Phase {
 
 fn is_required(poll: &Poll, kind: Kind) -> bool {
     match kind {
-        Kind::CallForCandidates | Kind::Candidates => poll.election().is_some(),
+        Kind::CallForCandidates => poll.calls_for_candidates(),
+        Kind::Candidates => poll.election().is_some(),
         // This notice only repeats the meeting notice.
         Kind::VotingOpens => false,
         // There is no point inviting owners to the count once voting has closed.

@@ -85,8 +85,15 @@ fn count_voters(ctx: &mut Context<'_>, community: &Community) -> Result<Option<u
     Ok(Some(rolls::read_total(&version)?.people))
 }
 
+impl Poll {
+    /// Whether owners are invited to stand. A re-vote is only between the tied candidates.
+    pub(crate) fn calls_for_candidates(&self) -> bool {
+        self.election().is_some() && self.revote_of.is_none()
+    }
+}
+
 fn accepts_nominations(poll: &Poll) -> bool {
-    poll.election().is_some() && matches!(poll.phase(), Phase::RollPublished | Phase::Nominating)
+    poll.calls_for_candidates() && matches!(poll.phase(), Phase::RollPublished | Phase::Nominating)
 }
 
 /// Returns the last day for nominations, as stated in the call for candidates. If there is no call
@@ -120,7 +127,7 @@ fn find_nomination_deadline(
 
 /// Returns the last day for nominations if it comes from a call for candidates. The default
 /// deadline does not bind the chair, because no notice has promised it.
-pub(super) fn find_promised_nomination_day(
+pub(crate) fn find_promised_nomination_day(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<Option<Date>> {

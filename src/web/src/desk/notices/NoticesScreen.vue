@@ -84,8 +84,10 @@ const rows = computed((): readonly NoticeRow[] => {
     const written = notices.filter((notice) => notice.kind === kind.kind);
     // A first assembly may ask for comments on its rules before they are among the questions.
     const isIrrelevant =
-      pollDetails.convener !== 'preparatory_group' &&
-      (kind.kind === 'group_formed' || (kind.kind === 'draft_rules' && !adoptsRules));
+      kind.kind === 'call_for_candidates'
+        ? pollDetails.revote_of !== undefined
+        : pollDetails.convener !== 'preparatory_group' &&
+          (kind.kind === 'group_formed' || (kind.kind === 'draft_rules' && !adoptsRules));
     if (written.length === 0)
       return pollDetails.state === 'cancelled' || isIrrelevant || row.time === 'later' ? [] : [row];
 
