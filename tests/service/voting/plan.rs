@@ -341,6 +341,23 @@ fn the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_
     assert!(deadline() > stage.now() + 7 * DAY);
 }
 
+fn a_second_call_for_candidates_cannot_close_nominations_at_once(server: &Server) {
+    let stage = Stage::new(server, &[election()]);
+    stage.publishes(ROLL);
+    freeze(&stage.chair, &stage.poll, "call_for_candidates");
+
+    let day = |offset: i64| rfc3339(stage.now() + offset * DAY)[..10].to_owned();
+    for [from, until] in [[-9, -2], [3, 3]] {
+        let kind = json!({ "kind": "call_for_candidates" });
+        let (notice, mut draft) = begun(&stage.chair, &stage.poll, &kind);
+        draft["window"] = json!({ "from": day(from), "until": day(until) });
+        stage.chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
+
+        let refusal = request_freeze(&stage.chair, &notice, "\"2\"").problem(422, "field_invalid");
+        assert_eq!(refusal["errors"][0]["code"], "ends_too_early");
+    }
+}
+
 /// Returns the day on which voting starts, after checking that the timeline agrees with itself.
 #[track_caller]
 fn read_agreed_start(stage: &Stage<'_>, query: &str) -> String {
@@ -418,6 +435,7 @@ fn every_code_that_can_block_a_step_has_a_call_that_removes_it() {
 }
 
 stories!(
+    a_second_call_for_candidates_cannot_close_nominations_at_once,
     the_plan_for_an_announcement_today_comes_true,
     a_blocker_names_the_call_that_removes_it,
     the_plan_and_the_proposed_dates_name_the_same_start,

@@ -286,6 +286,7 @@ fn validate(
 
     let mut errors = Vec::new();
     errors.extend(find_publication_fault(ctx, poll, &text, digests)?);
+    errors.extend(find_deadline_fault(ctx, poll, &text)?);
 
     seats::refresh(poll, notice, &mut text);
     resets::add_to_notice(&notice.meaning.resets, &mut text);
@@ -306,6 +307,30 @@ fn validate(
     let unfinished = text.parts.iter().filter(|part| part.text.contains(polls::GAP_START));
     errors.extend(unfinished.map(|part| to_field_error(&NoticeFault::Gap(part.part), &text)));
     Ok((text, errors))
+}
+
+/// A call for candidates may correct a running one, but must not close nominations at once. A single
+/// day would do so too, because it does not count as a deadline.
+fn find_deadline_fault(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    draft: &notice::Notice,
+) -> Result<Option<InvalidField>> {
+    let window = draft.window.filter(|_| draft.kind == Kind::CallForCandidates);
+    let Some(Window { from, until }) = window else { return Ok(None) };
+
+    let today = polls::local_day(poll, ctx.now)?;
+    let is_running = polls::find_promised_nomination_day(ctx, poll)? >= Some(today);
+    if !is_running || (from < until && today <= until) {
+        return Ok(None);
+    }
+
+    let messages = [
+        "报名还没有截止。新的截止日期不能早于今天，并且要晚于开始日期".into(),
+        "nominations are still open, so the last day must be today or later, and after the first"
+            .into(),
+    ];
+    Ok(Some(InvalidField { pointer: "/window".into(), code: "ends_too_early", messages }))
 }
 
 /// Checks that the roll, list or result for which a draft was written is still the right one. Its

@@ -72,8 +72,8 @@ pub use plan::{
     AnnouncementDay, CalendarPlan, Milestone, find_nomination_end, list_milestones, plan_calendar,
 };
 pub(crate) use plan::{
-    load_planning_defaults, local_day, plan_calendar_with, plan_first_assembly,
-    propose_nomination_dates, propose_voting_year, read_history,
+    find_promised_nomination_day, load_planning_defaults, local_day, plan_calendar_with,
+    plan_first_assembly, propose_nomination_dates, propose_voting_year, read_history,
 };
 pub use reasons::{WaiverReasons, explanation, refused_period};
 pub(crate) use reasons::{explain_latest_end, explained_error};
