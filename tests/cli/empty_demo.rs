@@ -122,6 +122,35 @@ fn demo_shortcut_reports_missing_steps_and_then_finishes_a_poll_without_candidat
 }
 
 #[test]
+fn demo_shortcut_waits_for_the_deadline_in_a_call_for_candidates() {
+    let demo = EmptyDemo::start();
+    let communities = demo.call("v1/communities", &Value::Null);
+    let community = format!("v1/communities/{}", text(&communities, "/items/0/id"));
+
+    let row = json!({
+        "building": "1", "room": "101", "area_centi_m2": 7050, "name": "张三",
+        "id_number": "990104194702218134"
+    });
+    let import = demo.call(&format!("{community}/roll/import-rows"), &json!({ "rows": [row] }));
+    demo.call(&format!("{community}/roll/imports/{}/take", text(&import, "/id")), &json!({}));
+    let item = json!({ "type": "committee", "title": "选举委员", "scope": "whole", "seats": 5 });
+    let poll =
+        demo.call(&format!("{community}/polls"), &json!({ "title": "选举", "items": [item] }));
+    let poll = format!("{community}/polls/{}", text(&poll, "/id"));
+    demo.skip("nominating");
+
+    let call = demo.call(&format!("{poll}/notices"), &json!({ "kind": "call_for_candidates" }));
+    demo.call(&format!("{poll}/notices/{}/freeze", text(&call, "/id")), &json!({}));
+    let is_blocked = || {
+        demo.call(&format!("{poll}/road"), &Value::Null).to_string().contains("nominations_open")
+    };
+    assert!(is_blocked(), "{call}");
+
+    assert_eq!(text(&demo.skip("reviewed"), "/state"), "nominating");
+    assert!(!is_blocked());
+}
+
+#[test]
 fn vote_includes_the_api_error_code_in_json_output() {
     let demo = EmptyDemo::start();
     let origin = demo.api.strip_suffix("/api").unwrap();

@@ -13,7 +13,7 @@ use yepiao_election::time::HOUR_MS;
 use super::folder::Trustee;
 use super::people::{list, number, text};
 use super::stage::{Stage, day};
-use super::{count, timeline, trustees};
+use super::{count, paperwork, timeline, trustees};
 use crate::cli::{CommandError, random};
 
 /// Periods end at midnight, and the staff continue in the morning.
@@ -53,6 +53,7 @@ impl<'s> Skip<'s> {
                 (Phase::RollPublished, Some(_)) => self.open_nominations()?,
                 (Phase::Nominating, Some(election)) if target >= SkipTarget::Reviewed => {
                     self.review_nominations(number(election, "seats"))?;
+                    self.wait_for_nominations()?;
                     if target == SkipTarget::Reviewed {
                         return Ok(self.stage.fetch_poll()?.0);
                     }
@@ -186,6 +187,18 @@ impl<'s> Skip<'s> {
             &format!("Approvals added by other staff: {reviews}."),
         ]);
         Ok(())
+    }
+
+    /// Waits for the deadline if the user has published a call for candidates.
+    fn wait_for_nominations(&mut self) -> Result<(), CommandError> {
+        let (timeline, _) = self.stage.chair()?.get(&self.stage.path("road"))?;
+        let blockers = list(timeline.get("next").unwrap_or(&Value::Null), "blockers");
+        if !blockers.iter().any(|blocker| text(blocker, "code") == "nominations_open") {
+            return Ok(());
+        }
+
+        paperwork::skip_nomination_period(self.stage)?;
+        self.report_date()
     }
 
     fn announce(&mut self) -> Result<(), CommandError> {
