@@ -167,6 +167,7 @@ test('the notices for 780 flats take few sheets, and the screen says how many', 
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
   for (const owner of CANDIDATES) await stage.nominate(owner);
+  await stage.waitForNominations();
   await stage.publishCandidates();
   await print('candidates');
 

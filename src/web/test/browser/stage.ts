@@ -127,7 +127,17 @@ export class Stage {
   async waitFor(period: string): Promise<void> {
     const { periods } = await this.program.ok('GET', `/api/v1/public/polls/${this.poll}`);
     const { ends } = (periods as { period: string; ends: string }[]).find((own) => own.period === period) as { ends: string };
-    await this.program.wait((Date.parse(ends) - (await this.program.now())) / 1000 + 1);
+    await this.#waitUntil(ends);
+  }
+
+  /** Lets the deadline in the call for candidates pass. It must still be ahead. */
+  async waitForNominations(): Promise<void> {
+    const { nomination_ends: ends } = await this.program.ok('GET', `/api/v1/public/polls/${this.poll}`);
+    await this.#waitUntil(ends as string);
+  }
+
+  async #waitUntil(time: string): Promise<void> {
+    await this.program.wait((Date.parse(time) - (await this.program.now())) / 1000 + 1);
     for (const person of [this.chair, ...this.members]) await person.signIn();
   }
 
