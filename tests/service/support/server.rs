@@ -205,15 +205,30 @@ impl Server {
     }
 
     pub(crate) fn with(postgres: Option<Database>, rates: Rates) -> Self {
-        Self::set_up(postgres, rates, None)
+        Self::set_up(postgres, |database| settings(database, rates, None))
     }
 
     /// Starts a server that uses an SMS gateway.
     pub(crate) fn with_gateway(postgres: Option<Database>, gateway: &str) -> Self {
-        Self::set_up(postgres, UNLIMITED_RATES, Some(gateway))
+        Self::set_up(postgres, |database| settings(database, UNLIMITED_RATES, Some(gateway)))
     }
 
-    fn set_up(postgres: Option<Database>, rates: Rates, gateway: Option<&str>) -> Self {
+    /// Starts a server that has no public address, but is not a laptop. This needs real secrets.
+    pub(crate) fn on_localhost() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let secrets = folder.path().join("secrets.toml");
+        program(&["secrets", "--out", secrets.to_str().unwrap()]).ok();
+
+        Self::set_up(None, |database| Settings {
+            public_url: "http://localhost".into(),
+            keys: Keys::Text(std::fs::read_to_string(secrets).unwrap().into()),
+            time: Time::Machine,
+            identity_url: None,
+            ..settings(database, UNLIMITED_RATES, None)
+        })
+    }
+
+    fn set_up(postgres: Option<Database>, configure: impl FnOnce(&str) -> Settings) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let database = match &postgres {
             Some(database) => database.url().to_owned(),
@@ -221,7 +236,7 @@ impl Server {
         };
 
         lock_order::watch();
-        let service = Service::open(settings(&database, rates, gateway)).unwrap();
+        let service = Service::open(configure(&database)).unwrap();
         let invitation = secret(&service.invite_operator().unwrap());
 
         let (running, url) = start(service);
@@ -889,7 +904,7 @@ pub(crate) fn program(arguments: &[&str]) -> CommandOutput {
 #[track_caller]
 pub(crate) fn secret(link: &str) -> String {
     let (page, secret) = link.split_once('#').expect("a link with a secret");
-    assert_eq!(page, "https://vote.example.cn/invite");
+    assert!(matches!(page, "https://vote.example.cn/invite" | "http://localhost/invite"), "{page}");
     secret.to_owned()
 }
 

@@ -490,6 +490,21 @@ fn the_committee_convenes_the_run_off_once_it_is_in_office(server: &Server) {
     assert_eq!(create_run_off(&open.poll).ok(201)["convener"], "owners_committee");
 }
 
+fn a_run_off_in_an_unsupported_place_has_a_task_to_publish_its_roll(server: &Server) {
+    let mut open = Open::ruled(server, 4, &json!([choice()]), &long_calendar());
+    vote_and_publish(&mut open, &OFFERS);
+    let chair = &open.poll.chair;
+    let community = format!("/api/v1/communities/{}", open.poll.community);
+    let details = json!({
+        "name": "锦江小区", "address": "锦江路1号", "rules": "national", "unsupported_place": "sichuan"
+    });
+    chair.put(&community, &chair.get(&community).etag(), &details).ok(200);
+
+    create_run_off(&open.poll).ok(201);
+
+    assert!(open.has_own_task(chair, "publish_roll"));
+}
+
 fn owners_who_reject_all_offers_get_no_run_off(server: &Server) {
     let mut open = Open::ruled(server, 4, &json!([choice()]), &long_calendar());
     let item = vote_and_publish(&mut open, &[NONE_OF_THESE, NONE_OF_THESE, OFFERS[0]]);
@@ -507,5 +522,6 @@ stories!(
     the_run_off_is_offered_for_ninety_days_after_the_filing,
     a_fresh_poll_on_the_same_question_replaces_the_run_off,
     the_committee_convenes_the_run_off_once_it_is_in_office,
+    a_run_off_in_an_unsupported_place_has_a_task_to_publish_its_roll,
     owners_who_reject_all_offers_get_no_run_off,
 );

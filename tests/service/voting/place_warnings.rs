@@ -124,6 +124,20 @@ fn a_draft_takes_the_method_of_a_corrected_place_unless_staff_chose_one(server: 
     assert_eq!(stage.seen()["ballot"], "signed");
 }
 
+#[test]
+fn a_draft_stays_on_paper_after_a_change_of_place_if_phones_cannot_reach_the_service() {
+    let server = Server::on_localhost();
+    let stage = Stage::new(&server, &[matter("是否续聘")]);
+    assert_ne!(stage.seen()["paper_only"], true);
+    save_community(&stage, &json!({ "rules": "guangdong" }));
+    assert_eq!(stage.seen()["ballot"], "signed");
+
+    save_community(&stage, &json!({ "rules": "jilin" }));
+
+    assert_eq!(stage.seen()["paper_only"], true);
+    assert_ne!(stage.seen()["ballot"], "signed");
+}
+
 fn only_drafts_follow_a_corrected_place_and_they_keep_lawful_choices(server: &Server) {
     let stage = draft_in(server, "national");
     let choice = |key: &str, value: Value| json!({ "key": key, "value": value, "basis": "S", "source": "议事规则第九条" });
