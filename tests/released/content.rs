@@ -63,6 +63,8 @@ impl Engine {
     pub(crate) fn rows(&mut self, table: &str, columns: &[String]) -> QueryResult<Vec<String>> {
         let columns = columns.iter().map(|column| match (table, column.as_str()) {
             ("polls", "meaning") => POLL_MEANING,
+            // A migration resets this to have the roll indexed again.
+            ("rolls", "is_indexed") => "NULL",
             (_, column) => column,
         });
         let columns = columns.collect::<Vec<_>>().join(", ");

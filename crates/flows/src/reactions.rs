@@ -4,7 +4,7 @@
 //! Each function runs inside its caller's transaction, at the place of the call, so the caller
 //! decides the order of the locks.
 
-use yepiao_election::roll::Roll;
+use yepiao_election::roll::{Roll, UnitAddress};
 use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::ids::{AccountId, CommunityId, OwnerId, PollId};
 use yepiao_store::owners::claim::Claim;
@@ -52,14 +52,16 @@ pub(super) fn before_role_removed(
     polls::dismiss_from_all_polls(ctx, access, account, role)
 }
 
-/// Checks nominees, voters and committee members against the roll version that `by` added.
+/// Checks nominees, voters and committee members against the roll version that `by` added. `saved`
+/// are its new and changed units.
 pub(super) fn after_roll_changed(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     by: &AccountId,
+    saved: &[&UnitAddress],
 ) -> Result<()> {
     nominations::follow_roll(ctx, community)?;
-    crate::voting::late_owners::follow_roll(ctx, community, by)?;
+    crate::voting::late_owners::follow_roll(ctx, community, by, saved)?;
     terms::compare_with_roll(ctx, community, by)
 }
 

@@ -153,9 +153,9 @@ fn key_rotation_preserves_roll_digests(postgres: Option<Database>) {
     let voters = chair.get(&format!("{path}/voters")).ok(200);
 
     let discard_old_key = rotate_vault_key(&server);
-    // The 11 values are two accounts' phones and sign-ins, the salt, two units, one contact, the
-    // import's cells and decisions, and one reason.
-    assert_eq!(reseal(&server), "re-encrypted: 11\n");
+    // The 12 values are two accounts' phones and sign-ins, the salt, the checksum, two units, one
+    // contact, the import's cells and decisions, and one reason.
+    assert_eq!(reseal(&server), "re-encrypted: 12\n");
     assert_eq!(reseal(&server), "re-encrypted: 0\n");
     discard_old_key();
 

@@ -234,6 +234,9 @@ fn the_announcement_includes_corrections_made_since_the_roll_was_posted(server: 
 
     let corrected = correct(&stage, 9_999);
     assert_ne!(corrected["id"], json!(published));
+    let version =
+        format!("{}/roll/versions/{}", stage.community, corrected["id"].as_str().unwrap());
+    let corrected = stage.chair.get(&version).ok(200);
     let mut period = stage.period("roll");
     // Photos are only requested for the current period.
     period["lacks_photos"] = json!(false);

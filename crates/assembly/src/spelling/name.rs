@@ -53,6 +53,13 @@ pub(crate) fn split_bilingual(name: &str) -> Option<[String; 2]> {
     (chinese.len() >= 2 && latin.len() >= 3).then(|| [chinese, latin].map(String::from_iter))
 }
 
+/// The keys under which a name is indexed. Names that [match](is_same) share at least one. The
+/// roll's index stores their digests, so a change here needs a migration that rebuilds it.
+#[cfg(feature = "service")]
+pub fn list_keys(name: &str) -> Vec<String> {
+    std::iter::once(to_key(name)).chain(split_bilingual(name).into_iter().flatten()).collect()
+}
+
 /// Whether two names match. A name in both Chinese and Latin letters also matches either half.
 #[cfg(feature = "service")]
 pub fn is_same(one: &str, other: &str) -> bool {

@@ -803,18 +803,28 @@ diesel::table! {
         parking_as_area -> Bool,
         totals -> Text,
         salt -> Text,
-        digest -> Text,
-        masked_digest -> Text,
+        digest -> Nullable<Text>,
+        masked_digest -> Nullable<Text>,
+        checksum -> Nullable<Text>,
         made_by -> Text,
         made_at -> BigInt,
         complete -> Bool,
-        is_indexed -> Bool,
-        unindexed_after -> Text,
         buildings -> Nullable<Text>,
     }
 }
 
-// A second definition of `rolls`, because diesel allows only 16 columns in each.
+// Further definitions of `rolls`, because diesel allows only 16 columns in each.
+diesel::table! {
+    #[sql_name = "rolls"]
+    roll_indexing (id) {
+        id -> Text,
+        community_id -> Text,
+        complete -> Bool,
+        is_indexed -> Bool,
+        unindexed_after -> Text,
+    }
+}
+
 diesel::table! {
     #[sql_name = "rolls"]
     roll_syncs (id) {
@@ -1806,6 +1816,7 @@ diesel::allow_tables_to_appear_in_same_query!(notices, postings);
 diesel::allow_tables_to_appear_in_same_query!(notices, polls);
 diesel::allow_tables_to_appear_in_same_query!(releases, slips);
 diesel::allow_tables_to_appear_in_same_query!(roll_units, rolls);
+diesel::allow_tables_to_appear_in_same_query!(roll_lookups, roll_units);
 diesel::allow_tables_to_appear_in_same_query!(file_contents, files);
 diesel::allow_tables_to_appear_in_same_query!(claims, files);
 diesel::allow_tables_to_appear_in_same_query!(issues, files);

@@ -274,6 +274,18 @@ pub fn list_confirmed(conn: &mut Connection, community: &CommunityId) -> Result<
     Ok(rows.order((claims::decided_at, claims::id)).select(Claim::as_select()).load(conn)?)
 }
 
+/// Returns the confirmed claims that refer to one of these versions of the roll.
+pub fn list_confirmed_in(conn: &mut Connection, versions: &[&RollId]) -> Result<Vec<Claim>> {
+    let mut confirmed = Vec::new();
+    for versions in versions.chunks(BATCH_SIZE) {
+        let rows = claims::table
+            .filter(claims::roll_id.eq_any(versions))
+            .filter(claims::state.eq(ClaimStatus::Confirmed));
+        confirmed.extend(rows.select(Claim::as_select()).load::<Claim>(conn)?);
+    }
+    Ok(confirmed)
+}
+
 /// Erases the personal data of a claim.
 pub fn erase(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let keys = (filed_claims::phone_key.eq(None::<&str>), filed_claims::holder.eq(None::<&str>));

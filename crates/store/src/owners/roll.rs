@@ -30,10 +30,13 @@ pub struct Version {
     pub totals: String,
     /// The encrypted salt.
     pub salt: String,
-    /// Salted digest of the roll, hexadecimal.
-    pub digest: String,
-    /// Digest of the masked roll, hexadecimal.
-    pub masked_digest: String,
+    /// Salted digest of the roll, hexadecimal. Not stored if the version was made without reading
+    /// the whole roll.
+    pub digest: Option<String>,
+    /// Digest of the masked roll, hexadecimal. Stored together with `digest`.
+    pub masked_digest: Option<String>,
+    /// The encrypted checksum of its unit rows. Every version has this or `digest`.
+    pub checksum: Option<String>,
     /// The account that created it.
     pub made_by: AccountId,
     /// When it was created.

@@ -2,7 +2,7 @@
 //! digests.
 
 use crate::base::prelude::*;
-use crate::base::schema::{roll_lookups, roll_units, rolls};
+use crate::base::schema::{roll_indexing, roll_lookups, roll_units};
 use crate::ids::{CommunityId, RollId, UnitId};
 use crate::owners::roll_unit::UnitRow;
 use crate::{BATCH_SIZE, Connection, Result, insert_many, load_where_in};
@@ -55,17 +55,35 @@ pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitR
     Ok(units)
 }
 
+/// Finds any one unit of version `number` that matches the digest, except the one with this sort
+/// key.
+pub fn find_other_unit(
+    conn: &mut Connection,
+    digest: &str,
+    number: i64,
+    sort_key: &str,
+) -> Result<Option<UnitRow>> {
+    let rows = roll_lookups::table
+        .inner_join(roll_units::table.on(roll_units::id.eq(roll_lookups::unit_id)))
+        .filter(roll_lookups::digest.eq(digest))
+        .filter(roll_units::since.le(number))
+        .filter(roll_units::until.is_null().or(roll_units::until.gt(number)))
+        .filter(roll_units::place.ne(sort_key));
+    Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
+}
+
 /// Returns the sort key after which indexing should resume, or `None` if all units are indexed.
 pub fn find_unindexed_place(
     conn: &mut Connection,
     community: &CommunityId,
 ) -> Result<Option<String>> {
-    let rows =
-        rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
+    let rows = roll_indexing::table
+        .filter(roll_indexing::community_id.eq(community))
+        .filter(roll_indexing::is_indexed.eq(false));
     // An older release may have added an unindexed version, in which case indexing starts over.
     Ok(rows
-        .filter(rolls::complete)
-        .select(diesel::dsl::min(rolls::unindexed_after))
+        .filter(roll_indexing::complete)
+        .select(diesel::dsl::min(roll_indexing::unindexed_after))
         .first::<Option<String>>(conn)?)
 }
 
@@ -75,30 +93,34 @@ pub fn save_unindexed_place(
     community: &CommunityId,
     place: Option<&str>,
 ) -> Result<()> {
-    let rows =
-        rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
+    let rows = roll_indexing::table
+        .filter(roll_indexing::community_id.eq(community))
+        .filter(roll_indexing::is_indexed.eq(false));
     let progress = (
-        rolls::is_indexed.eq(place.is_none()),
-        rolls::unindexed_after.eq(place.unwrap_or_default()),
+        roll_indexing::is_indexed.eq(place.is_none()),
+        roll_indexing::unindexed_after.eq(place.unwrap_or_default()),
     );
-    diesel::update(rows.filter(rolls::complete)).set(progress).execute(conn)?;
+    diesel::update(rows.filter(roll_indexing::complete)).set(progress).execute(conn)?;
     Ok(())
 }
 
 /// Records that the units of a new version are written with their digests.
 pub fn mark_indexed(conn: &mut Connection, version: &RollId) -> Result<()> {
-    diesel::update(rolls::table.find(version)).set(rolls::is_indexed.eq(true)).execute(conn)?;
+    diesel::update(roll_indexing::table.find(version))
+        .set(roll_indexing::is_indexed.eq(true))
+        .execute(conn)?;
     Ok(())
 }
 
 /// Returns the first community after the id `after` that may have unindexed units.
 pub fn find_unindexed_community(conn: &mut Connection, after: &str) -> Result<Option<CommunityId>> {
-    let rows =
-        rolls::table.filter(rolls::community_id.gt(after)).filter(rolls::is_indexed.eq(false));
+    let rows = roll_indexing::table
+        .filter(roll_indexing::community_id.gt(after))
+        .filter(roll_indexing::is_indexed.eq(false));
     Ok(rows
-        .filter(rolls::complete)
-        .order(rolls::community_id)
-        .select(rolls::community_id)
+        .filter(roll_indexing::complete)
+        .order(roll_indexing::community_id)
+        .select(roll_indexing::community_id)
         .first(conn)
         .optional()?)
 }

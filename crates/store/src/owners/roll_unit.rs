@@ -353,13 +353,14 @@ fn count_by_building(
     Ok(rows.load(conn)?)
 }
 
-/// Caches a version's unit counts for [`buildings`]. Call it after writing all the units.
-pub fn cache_building_counts(
+/// Caches a version's unit counts for [`buildings`].
+pub fn save_building_counts(
     conn: &mut Connection,
     community: &CommunityId,
     number: i64,
+    counts: &[(String, i64)],
 ) -> Result<()> {
-    let counts = serde_json::json!(count_by_building(conn, community, number)?).to_string();
+    let counts = serde_json::json!(counts).to_string();
     let version =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
     diesel::update(version).set(rolls::buildings.eq(counts)).execute(conn)?;

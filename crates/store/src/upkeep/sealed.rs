@@ -87,6 +87,7 @@ pub const COLUMNS: &[Column] = &[
     column!(sms_reports.phone, is_not_null),
     column!(rolls.reason, is_not_null),
     column!(rolls.salt),
+    column!(rolls.checksum, is_not_null),
     column!(roll_units.content),
     column!(roll_contacts.phones),
     column!(terms.content),

@@ -122,9 +122,8 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
 /// Create or update a flat and its owners.
 ///
 /// Repeating the request changes nothing. A change works like a correction: it creates a version of
-/// the roll, and an announced poll accepts a new owner only after a second person's approval. Each
-/// change reads the whole roll, so use an import for many changes and for the first roll
-/// (`no_roll`).
+/// the roll, and an announced poll accepts a new owner only after a second person's approval. The
+/// first roll must be an import (`no_roll`).
 ///
 /// You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
 /// registration or, with an API token, before a change by staff. A token that is limited to `roll`

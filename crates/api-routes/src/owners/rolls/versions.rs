@@ -78,10 +78,12 @@ pub(super) struct RollVersion {
     with_parking: Weights,
     without_parking: Weights,
     /// SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
-    /// before hashing.
-    digest: String,
-    /// SHA-256 of the public list (canonical JSON).
-    masked_digest: String,
+    /// before hashing. It can be `null` for an amendment, except when you get the version by its id.
+    #[schema(required = true)]
+    digest: Option<String>,
+    /// SHA-256 of the public list (canonical JSON). It is `null` whenever `digest` is.
+    #[schema(required = true)]
+    masked_digest: Option<String>,
     /// The account that created this version.
     made_by: String,
     made_at: Rfc3339,
@@ -240,6 +242,7 @@ fn list_versions(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer
 fn show_version(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query(move |ctx, _| {
         let (row, roll) = version::load_roll(ctx, &path.community, &path.version)?;
+        let row = version::with_digests(ctx, row, &roll)?;
 
         let mut findings = std::collections::BTreeMap::new();
         for finding in roll.findings() {

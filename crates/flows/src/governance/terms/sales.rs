@@ -45,7 +45,9 @@ pub(super) fn match_flats_by_name(
     }
 
     let number = roll::latest_version_number(ctx.conn, community)?;
-    let units = holders::list_units(ctx, community, number, |holder| names.contains(&holder.name))?;
+    let units = holders::list_units_by_name(ctx, community, number, &names, |holder| {
+        names.contains(&holder.name)
+    })?;
     for member in members.iter_mut().filter(|member| member.holding.is_none()) {
         member.holding = find_only_holding(&units, &member.name);
     }
@@ -184,7 +186,7 @@ fn compare_holdings(
         let Some(holding) = &member.holding else { continue };
         let current_unit = holders::find_unit(ctx, community, number, &holding.unit)?;
         if current_unit.as_ref().is_none_or(|unit| holding.renew(unit).is_none()) {
-            missing_members.push(&holding.holder);
+            missing_members.push(holding.holder.clone());
         }
         tracked_members.push((member.id.clone(), holding, current_unit));
     }
@@ -194,7 +196,7 @@ fn compare_holdings(
     let others = if missing_members.is_empty() {
         Vec::new()
     } else {
-        holders::list_units(ctx, community, number, is_missing)?
+        holders::list_units(ctx, community, number, &missing_members, is_missing)?
     };
 
     Ok(tracked_members

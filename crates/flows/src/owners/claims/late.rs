@@ -79,9 +79,11 @@ fn has_other_unit(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
     let Some(claimant) = claimant_name(ctx, claim)? else { return Ok(false) };
     let Some(version) = rolls::latest(ctx, community)? else { return Ok(false) };
 
-    let units = rolls::holders::list_units(ctx, community, version.number, |holder| {
-        name::is_same(&holder.name, &claimant)
-    })?;
+    let names = std::slice::from_ref(&*claimant);
+    let units =
+        rolls::holders::list_units_by_name(ctx, community, version.number, names, |holder| {
+            name::is_same(&holder.name, &claimant)
+        })?;
     Ok(units.len() > 1)
 }
 

@@ -1,25 +1,49 @@
 //! Amends the roll: creates a version that differs from the previous one in one unit, after a
-//! confirmed claim or a justified objection.
+//! confirmed claim or a justified objection. It reads only the [related] units, so its cost does not
+//! depend on the size of the roll.
 
+use yepiao_crypto::hash::Digest;
+use yepiao_election::jcs::to_jcs;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, RollId};
+use yepiao_store::ids::{CommunityId, RollId, UnitId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_unit;
+use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Unit, UnitContent};
-use crate::owners::rolls::create::{NewVersion, RemovalLimit, SavedVersion, create_version};
+use crate::owners::rolls::create::{
+    Extent, NewVersion, RemovalLimit, SavedVersion, prepare_change,
+};
+use crate::owners::rolls::related;
 use crate::owners::rolls::version::{self, Version};
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Refusal, Result, ResultExt as _};
 
 pub struct UnitChange {
     /// The unit's address, [normalised](super::normalize_address).
     pub unit: UnitAddress,
     /// The unit's new content; `None` removes the unit.
     pub(crate) new_content: Option<UnitContent>,
+}
+
+impl UnitChange {
+    /// Checks the address, and returns it with the unit that it will have.
+    fn into_parts(self) -> Result<(UnitAddress, Option<Unit>)> {
+        let address = self.unit;
+        let parts = [&address.building, &address.stair, &address.room];
+        if parts.into_iter().any(|part| part.chars().count() > 40) || address.room.is_empty() {
+            return Err(Refusal::Field { field: "unit", reason: FieldError::Characters }.into());
+        }
+
+        let unit = self.new_content.map(|mut content| {
+            content.owners.sort();
+            Unit { address: address.clone(), content }
+        });
+        Ok((address, unit))
+    }
 }
 
 /// A change of one unit, with the phone numbers that come with it.
@@ -44,27 +68,54 @@ pub(crate) fn find_unit(
     Ok(Some(Unit::open(ctx.vault, &row)?.content))
 }
 
-/// The units of a version after a change.
+/// All units of a version after a change.
 pub(super) fn apply_change(
     ctx: &mut Context<'_>,
     base: &Version,
     change: UnitChange,
 ) -> Result<Vec<Unit>> {
-    let address = change.unit;
-    let parts = [&address.building, &address.stair, &address.room];
-    if parts.into_iter().any(|part| part.chars().count() > 40) || address.room.is_empty() {
-        return Err(Refusal::Field { field: "unit", reason: FieldError::Characters }.into());
-    }
+    let (address, unit) = change.into_parts()?;
+    let old_units = Unit::list_by_version(ctx, &base.community_id, base.number)?;
+    Ok(replace_unit(&old_units, &address, unit))
+}
 
-    let units = Unit::list_by_version(ctx, &base.community_id, base.number)?
-        .into_iter()
-        .map(|(_, unit)| unit);
-    let mut units: Vec<Unit> = units.filter(|unit| unit.address != address).collect();
-    if let Some(mut content) = change.new_content {
-        content.owners.sort();
-        units.push(Unit { address, content });
+fn replace_unit(
+    old_units: &[(UnitId, Unit)],
+    address: &UnitAddress,
+    new: Option<Unit>,
+) -> Vec<Unit> {
+    let others = old_units.iter().map(|(_, unit)| unit).filter(|unit| unit.address != *address);
+    others.cloned().chain(new).collect()
+}
+
+/// Loads the units that the change is compared with. After an upgrade, these are all of them until
+/// the roll has an index and a checksum.
+fn load_old_units(
+    ctx: &mut Context<'_>,
+    base: &Version,
+    address: &UnitAddress,
+    new: Option<&Unit>,
+) -> Result<(Vec<(UnitId, Unit)>, Extent)> {
+    if base.checksum.is_some()
+        && let Some(units) = related::load(ctx, base, address, new)?
+    {
+        return Ok((units, Extent::Part));
     }
-    Ok(units)
+    Ok((Unit::list_by_version(ctx, &base.community_id, base.number)?, Extent::Whole))
+}
+
+/// Commits to what a version has changed. With the digest of the last import, these let the audit
+/// log pin every version, even against somebody who has the vault's keys.
+fn digest_change(
+    ctx: &Context<'_>,
+    version: &Version,
+    address: &UnitAddress,
+    new: Option<&Unit>,
+) -> Result<Digest> {
+    let salt = version::open_salt(ctx, version)?;
+    let change = (address, new.map(|unit| &unit.content));
+    let change = Zeroizing::new(to_jcs(&change).or_internal("a unit without JSON")?);
+    Ok(Digest::of_parts(&[b"yepiao/unit-change/v1|", salt.as_slice(), &change]))
 }
 
 /// Creates the next version with this change. `base` is the version that the caller has seen. Fails
@@ -83,7 +134,9 @@ pub fn amend(
         .filter(|latest| latest.id == *base)
         .ok_or(Refusal::Stale)?;
 
-    let units = apply_change(ctx, &previous, amendment.change)?;
+    let (address, unit) = amendment.change.into_parts()?;
+    let (old_units, extent) = load_old_units(ctx, &previous, &address, unit.as_ref())?;
+    let units = replace_unit(&old_units, &address, unit.clone());
     let counting = previous.counting();
     let new = NewVersion {
         id: ctx.new_id(),
@@ -96,10 +149,11 @@ pub fn amend(
         removal_limit: RemovalLimit::Any,
     };
 
-    match create_version(ctx, access, new, cause)? {
+    let (next, phones) = prepare_change(ctx, access, new, old_units, extent)?;
+    match next.save(ctx, access, cause, &phones)? {
         SavedVersion::Created(version) => {
-            let details =
-                [("number", version.number.into()), ("digest", version.digest.as_str().into())];
+            let digest = digest_change(ctx, &version, &address, unit.as_ref())?.to_string();
+            let details = [("number", version.number.into()), ("change_digest", digest.into())];
             audit::record_in_community(ctx, access, Action::RollAmended, &version.id, &details)?;
             Ok(version)
         }

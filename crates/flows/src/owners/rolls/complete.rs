@@ -320,7 +320,7 @@ pub fn complete_import(
     let details = [
         ("import", id.as_str().into()),
         ("number", roll.number.into()),
-        ("digest", roll.digest.as_str().into()),
+        ("digest", roll.digest.as_deref().into()),
         ("changed", has_changed.into()),
     ];
     audit::record_in_community(ctx, access, Action::RollTaken, &roll.id, &details)?;

@@ -298,10 +298,10 @@ impl Unit {
     pub(super) fn seal(
         self,
         ctx: &mut Context<'_>,
+        id: UnitId,
         community: &CommunityId,
         since: i64,
     ) -> Result<UnitRow> {
-        let id: UnitId = ctx.new_id();
         let content =
             ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &self.content)?;
         let sort_key = self.address.sort_key();

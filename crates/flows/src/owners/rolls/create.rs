@@ -4,6 +4,8 @@
 //! other writers on SQLite. So [`prepare_version`] only reads and computes, and
 //! [`PreparedVersion::write`] writes the rows in batches. Until [`PreparedVersion::publish`], the
 //! version is hidden and no other version can be created.
+//!
+//! An amendment takes the same steps, but with only [a part](Extent::Part) of the roll.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -16,20 +18,23 @@ use yepiao_election::weight::Weight;
 use yepiao_store::ids::{CommunityId, RollId, UnitId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{roll, roll_lookup, roll_unit};
-use yepiao_store::{StoreError, TimeDelta, Timestamp};
+use yepiao_store::{StoreError, TimeDelta};
 use zeroize::Zeroizing;
 
 use crate::accounts::events::{self, EventType};
 use crate::base::column;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
+use crate::owners::rolls::checksum::Checksum;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::succession::{Successions, normalized_name};
 use crate::owners::rolls::token_limits;
-use crate::owners::rolls::version::{REASON_COLUMN, SALT_COLUMN, Version};
+use crate::owners::rolls::version::{
+    REASON_COLUMN, SALT_COLUMN, Version, read_totals, with_digests,
+};
 use crate::{
-    CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, ResultExt as _,
-    StorageLocation, reactions,
+    CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, StorageLocation,
+    reactions,
 };
 
 /// Number of units encrypted and written per batch. A new roll has thousands, and encryption
@@ -48,12 +53,21 @@ pub(super) struct NewVersion<'n> {
     /// The reason for an amendment.
     pub(super) reason: Option<&'n str>,
     pub(super) counting: Counting,
-    /// All units, with sorted owners and hashed ID numbers.
+    /// All units, or all of an [`Extent::Part`], with sorted owners and hashed ID numbers.
     pub(super) units: Vec<Unit>,
     /// The phone numbers that were typed or imported.
     pub(super) phones: GivenPhones,
     /// How many units of the previous version may be missing from `units`.
     pub(super) removal_limit: RemovalLimit,
+}
+
+/// How much of the roll a new version is computed from.
+#[derive(Clone, Copy)]
+pub(super) enum Extent {
+    Whole,
+    /// The changed units and those [related](super::related) to them. The others stay as they are.
+    /// The previous version must have a checksum.
+    Part,
 }
 
 /// How many units a new version may remove. Without a limit, importing one building would remove
@@ -108,6 +122,20 @@ impl VersionTotals {
             without_parking: totals.without_parking,
         }
     }
+
+    /// The totals after a part of the roll has changed from `old` to `new`. `None` on overflow.
+    fn replace_part(self, old: Self, new: Self) -> Option<Self> {
+        let count = |of: fn(Self) -> u64| of(self).checked_add(of(new))?.checked_sub(of(old));
+        let weigh = |of: fn(Self) -> Weight| Some(of(self).plus(of(new))?.less(of(old)));
+        Some(Self {
+            residential: count(|totals| totals.residential)?,
+            shops: count(|totals| totals.shops)?,
+            parking: count(|totals| totals.parking)?,
+            storage: count(|totals| totals.storage)?,
+            with_parking: weigh(|totals| totals.with_parking)?,
+            without_parking: weigh(|totals| totals.without_parking)?,
+        })
+    }
 }
 
 /// The result of creating a version.
@@ -132,8 +160,48 @@ pub(super) struct PreparedVersion {
     row: Version,
     /// Ids of the previous version's rows that this version removes or replaces.
     ended_row_ids: Vec<UnitId>,
-    /// Units that are new or changed.
-    added_units: Vec<Unit>,
+    /// Units that are new or changed, with the ids of their future rows.
+    added_units: Vec<(UnitId, Unit)>,
+    /// Each building with its number of units.
+    buildings: Vec<(String, i64)>,
+}
+
+/// What a version stores about its rows. It is updated row by row.
+struct Inventory {
+    checksum: Checksum,
+    /// The number of units in each building.
+    buildings: BTreeMap<String, i64>,
+}
+
+impl Inventory {
+    fn new(ctx: &mut Context<'_>, counting: Counting, units: &[(UnitId, Unit)]) -> Self {
+        let mut inventory =
+            Self { checksum: Checksum::new(ctx, counting), buildings: BTreeMap::new() };
+        for (id, unit) in units {
+            inventory.add(id, &unit.address);
+        }
+        inventory
+    }
+
+    fn load(ctx: &mut Context<'_>, newest: &Version) -> Result<Self> {
+        let buildings = roll_unit::buildings(ctx.conn, &newest.community_id)?;
+        Ok(Self {
+            checksum: Checksum::open(ctx, newest)?,
+            buildings: BTreeMap::from_iter(buildings),
+        })
+    }
+
+    fn add(&mut self, id: &UnitId, address: &UnitAddress) {
+        self.checksum.toggle(id, address);
+        let count = self.buildings.entry(address.building.clone()).or_default();
+        *count = count.saturating_add(1);
+    }
+
+    fn remove(&mut self, id: &UnitId, address: &UnitAddress) {
+        self.checksum.toggle(id, address);
+        let count = self.buildings.entry(address.building.clone()).or_default();
+        *count = count.saturating_sub(1);
+    }
 }
 
 /// The result of computing the next version.
@@ -176,17 +244,30 @@ pub(super) fn create_version(
     cause: Cause<'_>,
 ) -> Result<SavedVersion> {
     let (next, phones) = prepare_version(ctx, access, new)?;
-    phone_changes::save(ctx, access, cause, &phones)?;
-    match next {
-        NextVersion::New(prepared) => Ok(SavedVersion::Created(prepared.write_all(ctx)?)),
-        NextVersion::Unchanged(version) => Ok(SavedVersion::Unchanged(version)),
+    next.save(ctx, access, cause, &phones)
+}
+
+impl NextVersion {
+    /// Stores the version and the phone numbers at once. The caller must have locked the roll.
+    pub(super) fn save(
+        &self,
+        ctx: &mut Context<'_>,
+        access: &CommunityAccess,
+        cause: Cause<'_>,
+        phones: &[PhoneUpdate],
+    ) -> Result<SavedVersion> {
+        phone_changes::save(ctx, access, cause, phones)?;
+        match self {
+            Self::New(prepared) => Ok(SavedVersion::Created(prepared.write_all(ctx)?)),
+            Self::Unchanged(version) => Ok(SavedVersion::Unchanged(version.clone())),
+        }
     }
 }
 
 /// How a list of units differs from a version.
 pub(super) struct Difference {
-    /// Ids of the rows that are removed or replaced.
-    pub(super) ended_row_ids: Vec<UnitId>,
+    /// The rows that are removed or replaced.
+    pub(super) ended_rows: Vec<(UnitId, UnitAddress)>,
     pub(super) removed: Vec<UnitAddress>,
     /// Units that are new or changed.
     pub(super) added_units: Vec<Unit>,
@@ -204,23 +285,21 @@ fn count_lost_id_numbers(old: &Unit, new: &Unit) -> usize {
     new.content.owners.iter().filter(|owner| !has_number(owner)).filter(has_lost_number).count()
 }
 
+/// Compares `units` with `old_units`, which are all or a part of `previous`.
 pub(super) fn compare_units(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     previous: Option<&Version>,
+    old_units: Vec<(UnitId, Unit)>,
     units: Vec<Unit>,
     phones: GivenPhones,
 ) -> Result<Difference> {
-    let old_units = match previous {
-        Some(previous) => Unit::list_by_version(ctx, community, previous.number)?,
-        None => Vec::new(),
-    };
     let mut successions =
         Successions::new(ctx.vault, community, old_units.iter().map(|(_, unit)| unit));
     let mut old_units: BTreeMap<String, (UnitId, Unit)> =
         old_units.into_iter().map(|(id, unit)| (unit.address.sort_key(), (id, unit))).collect();
 
-    let mut ended_row_ids = Vec::new();
+    let mut ended_rows = Vec::new();
     let mut added_units = Vec::new();
     let mut new_keys = Vec::new();
     let mut lost_id_numbers = 0_usize;
@@ -232,7 +311,7 @@ pub(super) fn compare_units(
                 successions.compare(&old_unit, &unit);
                 lost_id_numbers =
                     lost_id_numbers.saturating_add(count_lost_id_numbers(&old_unit, &unit));
-                ended_row_ids.push(id);
+                ended_rows.push((id, old_unit.address));
             }
             None if previous.is_some() => new_keys.push(key),
             None => {}
@@ -242,14 +321,14 @@ pub(super) fn compare_units(
 
     // Compare a re-added flat with its last known state, so that removing it first cannot hide a
     // change of owner.
-    let ended_rows = roll_unit::list_ended(
+    let former_rows = roll_unit::list_ended(
         ctx.conn,
         community,
         previous.map_or(0, |previous| previous.number),
         &new_keys,
     )?;
     let last_rows: BTreeMap<&str, _> =
-        ended_rows.iter().map(|row| (row.place.as_str(), row)).collect();
+        former_rows.iter().map(|row| (row.place.as_str(), row)).collect();
     for unit in &added_units {
         if let Some(row) = last_rows.get(unit.address.sort_key().as_str()) {
             successions.compare(&Unit::open(ctx.vault, row)?, unit);
@@ -258,12 +337,12 @@ pub(super) fn compare_units(
 
     let mut removed = Vec::new();
     for (id, unit) in old_units.into_values() {
-        ended_row_ids.push(id);
+        ended_rows.push((id, unit.address.clone()));
         removed.push(unit.address);
     }
 
     Ok(Difference {
-        ended_row_ids,
+        ended_rows,
         removed,
         added_units,
         phones: successions.into_updates(phones),
@@ -277,12 +356,38 @@ pub(super) fn prepare_version(
     access: &CommunityAccess,
     new: NewVersion<'_>,
 ) -> Result<(NextVersion, Vec<PhoneUpdate>)> {
+    let old_units = match &new.previous {
+        Some(previous) => Unit::list_by_version(ctx, access.community(), previous.number)?,
+        None => Vec::new(),
+    };
+    prepare_change(ctx, access, new, old_units, Extent::Whole)
+}
+
+/// Like [`prepare_version`], for a version in which `new.units` replace `old_units`.
+pub(super) fn prepare_change(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    new: NewVersion<'_>,
+    old_units: Vec<(UnitId, Unit)>,
+    extent: Extent,
+) -> Result<(NextVersion, Vec<PhoneUpdate>)> {
     let roll = Unit::build_roll(&new.units, new.counting).map_err(|_| Refusal::RollContradicts)?;
+    let (totals, mut inventory) = match (extent, &new.previous) {
+        (Extent::Part, Some(previous)) => {
+            (update_totals(previous, &old_units, &roll)?, Inventory::load(ctx, previous)?)
+        }
+        _ => (VersionTotals::from_roll(&roll), Inventory::new(ctx, new.counting, &old_units)),
+    };
+    let add_digests = |ctx: &Context<'_>, version: Version| match extent {
+        Extent::Whole => with_digests(ctx, version, &roll),
+        Extent::Part => Ok(version),
+    };
+
     let previous = new.previous;
     let number = previous.as_ref().map_or(1, |previous| previous.number.saturating_add(1));
-
+    let community = access.community();
     let difference =
-        compare_units(ctx, access.community(), previous.as_ref(), new.units, new.phones)?;
+        compare_units(ctx, community, previous.as_ref(), old_units, new.units, new.phones)?;
     if !new.removal_limit.allows(difference.removed.len()) {
         return Err(missing_units_error(difference.removed.iter()));
     }
@@ -290,18 +395,53 @@ pub(super) fn prepare_version(
         token_limits::check_change(ctx, previous, new.origin, &difference)?;
     }
 
-    let Difference { ended_row_ids, added_units, phones, .. } = difference;
+    let Difference { ended_rows, added_units, phones, .. } = difference;
     if let Some(previous) =
         previous.filter(|previous| previous.parking_as_area == new.counting.parking_as_area)
-        && ended_row_ids.is_empty()
+        && ended_rows.is_empty()
         && added_units.is_empty()
     {
-        return Ok((NextVersion::Unchanged(previous), phones));
+        return Ok((NextVersion::Unchanged(add_digests(ctx, previous)?), phones));
     }
 
-    let header = VersionHeader { id: new.id, number, origin: new.origin, reason: new.reason };
-    let row = build_row(ctx, access, header, &roll, new.counting)?;
-    Ok((NextVersion::New(PreparedVersion { row, ended_row_ids, added_units }), phones))
+    let added_units: Vec<(UnitId, Unit)> =
+        added_units.into_iter().map(|unit| (ctx.new_id(), unit)).collect();
+    for (id, address) in &ended_rows {
+        inventory.remove(id, address);
+    }
+    for (id, unit) in &added_units {
+        inventory.add(id, &unit.address);
+    }
+
+    let header = VersionHeader {
+        id: new.id,
+        number,
+        origin: new.origin,
+        reason: new.reason,
+        counting: new.counting,
+    };
+    let row = build_row(ctx, access, header, &totals, &inventory.checksum)?;
+    let prepared = PreparedVersion {
+        row: add_digests(ctx, row)?,
+        ended_row_ids: ended_rows.into_iter().map(|(id, _)| id).collect(),
+        added_units,
+        buildings: inventory.buildings.into_iter().filter(|(_, count)| *count > 0).collect(),
+    };
+    Ok((NextVersion::New(prepared), phones))
+}
+
+/// The totals of `previous` after `new_part` has replaced `old_units`.
+fn update_totals(
+    previous: &Version,
+    old_units: &[(UnitId, Unit)],
+    new_part: &Roll,
+) -> Result<VersionTotals> {
+    let old_rows: Vec<_> = old_units.iter().flat_map(|(_, unit)| unit.rows()).collect();
+    let old_part =
+        Roll::build(&old_rows, previous.counting()).map_err(|_| Refusal::RollContradicts)?;
+
+    let [old, new] = [&old_part, new_part].map(VersionTotals::from_roll);
+    Ok(read_totals(previous)?.replace_part(old, new).ok_or(Refusal::RollContradicts)?)
 }
 
 impl PreparedVersion {
@@ -317,6 +457,8 @@ impl PreparedVersion {
     /// Begins to write the version. The caller must have locked the community's roll.
     pub(super) fn begin(&self, ctx: &mut Context<'_>) -> Result<()> {
         roll::add(ctx.conn, &Version { made_at: ctx.now, ..self.row.clone() })?;
+        let Version { community_id, number, .. } = &self.row;
+        roll_unit::save_building_counts(ctx.conn, community_id, *number, &self.buildings)?;
         super::lookup::mark_indexed(ctx, &self.row.id)
     }
 
@@ -337,14 +479,14 @@ impl PreparedVersion {
         for units in self.added_units.get(added_range).unwrap_or_default().chunks(SEAL_BATCH_SIZE) {
             let sealed = units
                 .iter()
-                .map(|unit| unit.clone().seal(ctx, community, number))
+                .map(|(id, unit)| unit.clone().seal(ctx, id.clone(), community, number))
                 .collect::<Result<Vec<_>, _>>()?;
             roll_unit::add(ctx.conn, community, &sealed)?;
 
             let lookups: Vec<_> = units
                 .iter()
                 .zip(&sealed)
-                .flat_map(|(unit, row)| unit.list_lookups(ctx.vault, row))
+                .flat_map(|((_, unit), row)| unit.list_lookups(ctx.vault, row))
                 .collect();
             roll_lookup::add(ctx.conn, &lookups)?;
         }
@@ -356,7 +498,9 @@ impl PreparedVersion {
     pub(super) fn publish(&self, ctx: &mut Context<'_>) -> Result<Version> {
         let version = self.make_visible(ctx)?;
         events::emit(ctx, &version.community_id, EventType::RollChanged, None, Some(&version.id));
-        reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by)?;
+
+        let saved: Vec<_> = self.added_units.iter().map(|(_, unit)| &unit.address).collect();
+        reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by, &saved)?;
         Ok(version)
     }
 
@@ -369,7 +513,6 @@ impl PreparedVersion {
             return Err(StoreError::Busy.into());
         }
 
-        roll_unit::cache_building_counts(ctx.conn, &self.row.community_id, self.row.number)?;
         Ok(Version { made_at, complete: true, ..self.row.clone() })
     }
 
@@ -402,21 +545,19 @@ struct VersionHeader<'r> {
     number: i64,
     origin: RollOrigin,
     reason: Option<&'r str>,
+    counting: Counting,
 }
 
-/// Builds the row of a new version, with its digests.
+/// Builds the row of a new version, without its digests.
 fn build_row(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    VersionHeader { id, number, origin, reason }: VersionHeader<'_>,
-    roll: &Roll,
-    counting: Counting,
+    VersionHeader { id, number, origin, reason, counting }: VersionHeader<'_>,
+    totals: &VersionTotals,
+    checksum: &Checksum,
 ) -> Result<Version> {
     let mut salt = Zeroizing::new([0; SALT_BYTES]);
     ctx.rng.fill_bytes(salt.as_mut_slice());
-    let digest = roll.digest(&salt).or_corrupt("rolls.digest")?.to_string();
-    let masked_digest = roll.masked().digest().or_corrupt("rolls.masked_digest")?.to_string();
-
     let salt = ctx.vault.seal(ctx.rng, StorageLocation(SALT_COLUMN, &id), salt.as_slice())?;
     let reason = match reason {
         Some(reason) => {
@@ -425,7 +566,8 @@ fn build_row(
         None => None,
     };
 
-    let made_at: Timestamp = ctx.now;
+    let checksum = checksum.seal(ctx, &id)?;
+
     Ok(Version {
         id,
         community_id: access.community().to_owned(),
@@ -433,12 +575,13 @@ fn build_row(
         origin,
         reason,
         parking_as_area: counting.parking_as_area,
-        totals: column::to_json("rolls.totals", &VersionTotals::from_roll(roll))?,
+        totals: column::to_json("rolls.totals", totals)?,
         salt,
-        digest,
-        masked_digest,
+        digest: None,
+        masked_digest: None,
+        checksum: Some(checksum),
         made_by: access.caller().account.clone(),
-        made_at,
+        made_at: ctx.now,
         complete: false,
     })
 }

@@ -36,7 +36,8 @@ pub(super) fn predict(
     drop(roll);
 
     let lost_registrations = registrations::count_lost(ctx, base, &units)?;
-    let difference = compare_units(ctx, community, Some(base), units, phones)?;
+    let old_units = Unit::list_by_version(ctx, community, base.number)?;
+    let difference = compare_units(ctx, community, Some(base), old_units, units, phones)?;
     Ok(Effects {
         lapsing_lines,
         lost_registrations,

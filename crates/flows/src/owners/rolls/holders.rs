@@ -6,6 +6,7 @@ use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit;
 
 use crate::owners::rolls::content::{Owner, Unit};
+use crate::owners::rolls::lookup;
 use crate::{Context, Result};
 
 pub(crate) fn to_owned_unit(Unit { address, content }: Unit) -> OwnedUnit {
@@ -28,16 +29,34 @@ pub(crate) fn find_unit(
     row.map(|row| Unit::open(ctx.vault, &row).map(to_owned_unit)).transpose()
 }
 
-/// Lists a version's units that have a holder matching `is_wanted`. This decrypts the whole roll.
-pub fn list_units(
+/// Lists a version's units with a holder who has the ID number of one of `wanted`, or a name that
+/// [matches](yepiao_assembly::spelling::name::is_same) theirs. Of these, it returns those with a
+/// holder who satisfies `is_wanted`, in the order of the roll.
+pub(crate) fn list_units(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     number: i64,
+    wanted: &[Holder],
     is_wanted: impl Fn(&Holder) -> bool,
 ) -> Result<Vec<OwnedUnit>> {
-    let mut units = Vec::new();
-    Unit::for_each_in_version(ctx, community, number, |_, unit| {
-        units.extend(Some(to_owned_unit(unit)).filter(|unit| unit.holders.iter().any(&is_wanted)));
-    })?;
+    let similar = lookup::list_similar_units(ctx, community, number, wanted)?;
+    let mut units: Vec<OwnedUnit> =
+        similar.into_iter().map(|(_, unit)| to_owned_unit(unit)).collect();
+
+    units.retain(|unit| unit.holders.iter().any(&is_wanted));
+    units.sort_by_cached_key(|unit| unit.address.sort_key());
     Ok(units)
+}
+
+/// Like [`list_units`], for people of whom only the names are known.
+pub(crate) fn list_units_by_name(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    number: i64,
+    names: &[String],
+    is_wanted: impl Fn(&Holder) -> bool,
+) -> Result<Vec<OwnedUnit>> {
+    let to_holder = |name: &String| Holder { name: name.clone(), identity: None };
+    let wanted: Vec<Holder> = names.iter().map(to_holder).collect();
+    list_units(ctx, community, number, &wanted, is_wanted)
 }

@@ -2,8 +2,9 @@
 //!
 //! A voter consists of all units with the same right holders, or all of the developer's units. Each
 //! unit is therefore indexed under its holders' joint voter key, under each holder's individual key
-//! and, if applicable, under a fixed developer key. Index entries belong to unit rows, which
-//! versions share, so a new version only indexes the units that it changes.
+//! and, if applicable, under a fixed developer key. Further keys find it by its holders' names and
+//! by its [kind](UnitKind). Index entries belong to unit rows, which versions share, so a new
+//! version only indexes the units that it changes.
 //!
 //! The index only selects which units to decrypt. Consultations are always counted against the
 //! whole roll, which is checked against its digest.
@@ -11,8 +12,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::spelling::name;
+use yepiao_assembly::term::ownership::Holder;
 use yepiao_election::package::{Part, extent_covers};
-use yepiao_election::roll::{DeveloperHolding, Roll, UnitAddress};
+use yepiao_election::roll::{DeveloperHolding, Roll, UnitAddress, UnitUse};
 use yepiao_store::accounts::community;
 use yepiao_store::ids::{CommunityId, OwnerId, RollId, UnitId};
 use yepiao_store::owners::roll;
@@ -45,6 +48,40 @@ pub enum VoterCriteria<'w> {
     Units(&'w [UnitAddress]),
     /// The voters who have any of these units or right holders.
     UnitsOrHolders(&'w [UnitAddress], &'w [&'w OwnerId]),
+}
+
+/// All that matters about a unit, besides its right holders, when voters are counted.
+#[derive(Clone, Copy)]
+pub(super) struct UnitKind {
+    is_parking: bool,
+    developer: Option<DeveloperHolding>,
+}
+
+impl UnitKind {
+    pub(super) fn list_all() -> impl Iterator<Item = Self> {
+        [None, Some(DeveloperHolding::Unsold), Some(DeveloperHolding::Undelivered)]
+            .into_iter()
+            .flat_map(|developer| [false, true].map(|is_parking| Self { is_parking, developer }))
+    }
+
+    /// The key of this voter's units of this kind.
+    pub(super) fn derive_key(self, voter_key: &str) -> String {
+        let holding = match self.developer {
+            None => "owned",
+            Some(DeveloperHolding::Unsold) => "unsold",
+            Some(DeveloperHolding::Undelivered) => "undelivered",
+        };
+        format!("{voter_key} {holding} {}", self.is_parking)
+    }
+}
+
+/// The key of the parking spaces, or of the other units, that are marked as the developer's.
+pub(super) fn derive_developer_key(is_parking: bool) -> String {
+    format!("{DEVELOPER} {is_parking}")
+}
+
+fn list_name_keys(name: &str) -> impl Iterator<Item = String> + use<> {
+    name::list_keys(name).into_iter().map(|key| format!("name {key}"))
 }
 
 /// The key of the voter with these right holders. Unlike a voter's number, it is the same in every
@@ -84,10 +121,21 @@ impl Unit {
         let holders: Vec<&OwnerId> = holders.iter().collect();
         let mut keys: BTreeSet<String> =
             holders.iter().map(|holder| derive_voter_key(vault, &[*holder])).collect();
-        if holders.len() > 1 {
-            keys.insert(derive_voter_key(vault, &holders));
+        let owners = &self.content.owners;
+        keys.extend(owners.iter().flat_map(|owner| list_name_keys(&owner.name)));
+
+        let is_parking = self.content.purpose == UnitUse::Parking;
+        let developer = self.content.developer;
+        if developer.is_some() {
+            keys.extend([DEVELOPER.to_owned(), derive_developer_key(is_parking)]);
         }
-        keys.extend(self.content.developer.map(|_| DEVELOPER.to_owned()));
+
+        // A right holder without an ID number has no other unit that this one could stand for.
+        let voter_key = derive_voter_key(vault, &holders);
+        if owners.iter().all(|owner| owner.identity().is_some()) {
+            keys.insert(UnitKind { is_parking, developer }.derive_key(&voter_key));
+        }
+        keys.insert(voter_key);
 
         keys.iter()
             .map(|key| Lookup {
@@ -99,17 +147,21 @@ impl Unit {
 }
 
 /// Collects all units of the requested voters within one roll version and scope.
-struct Search<'s> {
+pub(super) struct Search<'s> {
     community: &'s CommunityId,
     number: i64,
     scope: &'s [Part],
     queried_keys: BTreeSet<String>,
     /// The units found so far, keyed by row id.
-    units: BTreeMap<UnitId, Unit>,
+    pub(super) units: BTreeMap<UnitId, Unit>,
 }
 
-impl Search<'_> {
-    fn add_rows(&mut self, vault: &Vault, rows: Vec<UnitRow>) -> Result<()> {
+impl<'s> Search<'s> {
+    pub(super) const fn new(community: &'s CommunityId, number: i64, scope: &'s [Part]) -> Self {
+        Self { community, number, scope, queried_keys: BTreeSet::new(), units: BTreeMap::new() }
+    }
+
+    pub(super) fn add_rows(&mut self, vault: &Vault, rows: Vec<UnitRow>) -> Result<()> {
         for row in rows {
             if row.community_id == *self.community
                 && row.is_in_version(self.number)
@@ -131,6 +183,31 @@ impl Search<'_> {
             keys.iter().map(|key| digest_key(ctx.vault, self.community, key)).collect();
         let rows = roll_lookup::list_units(ctx.conn, &digests)?;
         self.add_rows(ctx.vault, rows)
+    }
+
+    /// Adds one of the units indexed under this key, but not the one with this sort key. Returns
+    /// whether there is one.
+    pub(super) fn add_one(
+        &mut self,
+        ctx: &mut Context<'_>,
+        key: &str,
+        sort_key: &str,
+    ) -> Result<bool> {
+        let digest = digest_key(ctx.vault, self.community, key);
+        let Some(row) = roll_lookup::find_other_unit(ctx.conn, &digest, self.number, sort_key)?
+        else {
+            return Ok(false);
+        };
+
+        self.add_rows(ctx.vault, vec![row])?;
+        Ok(true)
+    }
+
+    /// Adds all of the developer's units, including those that are not marked as developer-held.
+    pub(super) fn add_developer(&mut self, ctx: &mut Context<'_>) -> Result<()> {
+        self.add_keys(ctx, vec![DEVELOPER.to_owned()])?;
+        let keys = self.list_voter_keys(ctx.vault, Unit::is_unsold);
+        self.add_keys(ctx, keys)
     }
 
     fn list_voter_keys(&self, vault: &Vault, is_wanted: fn(&Unit) -> bool) -> Vec<String> {
@@ -170,10 +247,7 @@ impl Search<'_> {
         }
 
         if may_be_developer || self.units.values().any(|unit| unit.content.developer.is_some()) {
-            self.add_keys(ctx, vec![DEVELOPER.to_owned()])?;
-            // Also add the developer's units that are not marked as developer-held.
-            let keys = self.list_voter_keys(vault, Unit::is_unsold);
-            self.add_keys(ctx, keys)?;
+            self.add_developer(ctx)?;
         }
         Ok(())
     }
@@ -193,13 +267,7 @@ pub(crate) fn load_voters(
     let roll = if is_indexed(ctx, community)? {
         let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
         expiry::check_not_erased(ctx, &version.id)?;
-        let mut search = Search {
-            community,
-            number: version.number,
-            scope,
-            queried_keys: BTreeSet::new(),
-            units: BTreeMap::new(),
-        };
+        let mut search = Search::new(community, version.number, scope);
         search.add_voters(ctx, wanted)?;
         let units: Vec<Unit> = search.units.into_values().collect();
         Unit::build_roll(&units, version.counting())
@@ -221,23 +289,43 @@ pub(crate) fn list_held_units(
 ) -> Result<Vec<Unit>> {
     let Some(version) = latest(ctx, community)? else { return Ok(Vec::new()) };
     let vault = ctx.vault;
-    let number = version.number;
-    let mut units: Vec<Unit> = if is_indexed(ctx, community)? {
-        let mut search = Search {
-            community,
-            number,
-            scope: &[],
-            queried_keys: BTreeSet::new(),
-            units: BTreeMap::new(),
-        };
-        search.add_keys(ctx, vec![derive_voter_key(vault, &[holder])])?;
-        search.units.into_values().collect()
-    } else {
-        Unit::list_by_version(ctx, community, number)?.into_iter().map(|(_, unit)| unit).collect()
-    };
+    let keys = vec![derive_voter_key(vault, &[holder])];
+    let units = list_candidates(ctx, community, version.number, keys)?.into_iter();
 
-    units.retain(|unit| unit.list_holder_keys(vault, community).iter().any(|key| key == holder));
-    Ok(units)
+    let is_held = |unit: &Unit| unit.list_holder_keys(vault, community).contains(holder);
+    Ok(units.map(|(_, unit)| unit).filter(is_held).collect())
+}
+
+/// Lists a version's units that have a holder with the name or ID number of one of `wanted`, in no
+/// order. It may list other units too.
+pub(super) fn list_similar_units(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    number: i64,
+    wanted: &[Holder],
+) -> Result<Vec<(UnitId, Unit)>> {
+    let identities = wanted.iter().filter_map(|holder| holder.identity.as_ref());
+    let keys = identities
+        .map(|identity| derive_voter_key(ctx.vault, &[&OwnerId::new(identity)]))
+        .chain(wanted.iter().flat_map(|holder| list_name_keys(&holder.name)))
+        .collect();
+    list_candidates(ctx, community, number, keys)
+}
+
+/// Lists a version's units that are indexed under these keys, or all of them if there is no index.
+fn list_candidates(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    number: i64,
+    keys: Vec<String>,
+) -> Result<Vec<(UnitId, Unit)>> {
+    if !is_indexed(ctx, community)? {
+        return Unit::list_by_version(ctx, community, number);
+    }
+
+    let mut search = Search::new(community, number, &[]);
+    search.add_keys(ctx, keys)?;
+    Ok(search.units.into_iter().collect())
 }
 
 /// Returns the units at these addresses from every retained version.
@@ -288,7 +376,7 @@ pub(crate) fn may_have_been_developer(
     Ok(false)
 }
 
-fn is_indexed(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
+pub(super) fn is_indexed(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
     Ok(roll_lookup::find_unindexed_place(ctx.conn, community)?.is_none()
         && has_correct_lookup_key(ctx)?)
 }
@@ -342,7 +430,8 @@ pub fn index_next_units(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
         sort_keys.last().filter(|_| i64::try_from(sort_keys.len()) == Ok(ADDRESSES_PER_BATCH));
     if last_place.is_none() {
         let number = roll::latest_version_number(ctx.conn, community)?;
-        roll_unit::cache_building_counts(ctx.conn, community, number)?;
+        let counts = roll_unit::buildings(ctx.conn, community)?;
+        roll_unit::save_building_counts(ctx.conn, community, number, &counts)?;
     }
     Ok(roll_lookup::save_unindexed_place(ctx.conn, community, last_place.map(String::as_str))?)
 }

@@ -5,6 +5,9 @@
 //! database holds no ID numbers. [`version::open`] rebuilds the roll, its digest and the public
 //! list byte for byte, and fails if a byte differs.
 //!
+//! The digests cover the whole roll, so the version of an amendment does not store them. It is
+//! checked against its `checksum` instead, and its digests are computed when it is opened.
+//!
 //! Rotating the vault's keys does not change these digests, because they are computed before
 //! encryption. The key for hashing ID numbers never changes ([`crate::base::secrets`]), because the
 //! numbers are not stored and could not be hashed again.
@@ -13,6 +16,7 @@
 //! ([`contact`]).
 
 pub mod amend;
+mod checksum;
 pub mod complete;
 pub mod contact;
 pub mod content;
@@ -35,6 +39,7 @@ mod outdated;
 pub mod overlaps;
 pub(crate) mod registrations;
 mod rehearse;
+mod related;
 pub(crate) mod replay;
 pub mod restore;
 mod spelling;

@@ -85,7 +85,8 @@ pub(super) fn check(
 
     // Staff who are signed in may take back a correction, as they can in the console.
     if ctx.api_token.is_none() {
-        let claims = claim::list_confirmed(ctx.conn, community)?;
+        let ids: Vec<_> = histories.manual_versions.iter().map(|version| &version.id).collect();
+        let claims = claim::list_confirmed_in(ctx.conn, &ids)?;
         let is_registration =
             |version: &Version| claims.iter().any(|claim| is_made_by(version, claim));
         histories.manual_versions.retain(is_registration);

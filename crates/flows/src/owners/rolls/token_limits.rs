@@ -4,7 +4,7 @@
 //! the committee and who votes. Staff can still make these changes, and owners can register.
 //!
 //! Every change locks the roll, which runs [`check_no_poll_is_running`], and is computed by
-//! `prepare_version`, which runs [`check_change`].
+//! `prepare_change`, which runs [`check_change`].
 
 use std::collections::HashSet;
 
@@ -14,8 +14,9 @@ use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::Member;
 use yepiao_assembly::term::ownership::Holder;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::CommunityId;
+use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_store::owners::roll::RollOrigin;
+use yepiao_store::owners::roll_unit;
 use yepiao_store::voting::poll;
 
 use crate::accounts::{committee, program_tokens};
@@ -23,6 +24,7 @@ use crate::owners::phone_changes::{self, PhoneUpdate};
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::{Difference, MAX_LISTED_UNITS};
 use crate::owners::rolls::holders::to_owned_unit;
+use crate::owners::rolls::lookup;
 use crate::owners::rolls::outdated::Histories;
 use crate::owners::rolls::version::Version;
 use crate::{Context, InvalidField, Refusal, Result};
@@ -81,7 +83,7 @@ pub(super) fn check_change(
 fn check_members_are_untouched(
     ctx: &mut Context<'_>,
     previous: &Version,
-    Difference { ended_row_ids, added_units, phones, .. }: &Difference,
+    Difference { ended_rows, added_units, phones, .. }: &Difference,
 ) -> Result<()> {
     let community = &previous.community_id;
     let members = list_members(ctx, community)?;
@@ -90,17 +92,14 @@ fn check_members_are_untouched(
     }
 
     let is_protected = |unit: &Unit| members.iter().any(|member| belongs_to(unit, member));
-    let mut protected = Vec::new();
-    Unit::for_each_in_version(ctx, community, previous.number, |id, unit| {
-        if is_protected(&unit) {
-            protected.push((id, unit));
-        }
-    })?;
+    let mut protected = list_possible_units(ctx, previous, &members)?;
+    protected.retain(|(_, unit)| is_protected(unit));
 
     let mut touched: Vec<&UnitAddress> =
         added_units.iter().filter(|unit| is_protected(unit)).map(|unit| &unit.address).collect();
     for (id, unit) in &protected {
-        if ended_row_ids.contains(id) || changes_phones(ctx, community, unit, phones)? {
+        let is_ended = ended_rows.iter().any(|(ended, _)| ended == id);
+        if is_ended || changes_phones(ctx, community, unit, phones)? {
             touched.push(&unit.address);
         }
     }
@@ -148,15 +147,40 @@ fn list_members(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Me
     Ok(stored.term.members.into_iter().filter(|member| member.left_on.is_none()).collect())
 }
 
+/// Lists a version's units that may [belong to](belongs_to) a member, in the order of the roll.
+fn list_possible_units(
+    ctx: &mut Context<'_>,
+    version: &Version,
+    members: &[Member],
+) -> Result<Vec<(UnitId, Unit)>> {
+    let community = &version.community_id;
+    let holders: Vec<Holder> = members.iter().map(to_holder).collect();
+    let mut units = lookup::list_similar_units(ctx, community, version.number, &holders)?;
+
+    for holding in members.iter().filter_map(|member| member.holding.as_ref()) {
+        let place = holding.unit.sort_key();
+        if let Some(row) = roll_unit::find_in_version(ctx.conn, community, version.number, &place)?
+        {
+            units.push((row.id.clone(), Unit::open(ctx.vault, &row)?));
+        }
+    }
+
+    units.sort_by_cached_key(|(_, unit)| unit.address.sort_key());
+    units.dedup();
+    Ok(units)
+}
+
+/// The member as the roll last listed them, or just their name.
+fn to_holder(member: &Member) -> Holder {
+    let by_name = || Holder { name: typed::name(&member.name), identity: None };
+    member.holding.as_ref().map_or_else(by_name, |holding| holding.holder.clone())
+}
+
 /// Whether the committee's own check for sales could take this unit for the member's.
 fn belongs_to(unit: &Unit, member: &Member) -> bool {
-    let holders = to_owned_unit(unit.clone()).holders;
-    let lists = |wanted: &Holder| holders.iter().any(|holder| holder.resembles(wanted));
-
-    match &member.holding {
-        Some(holding) => holding.unit == unit.address || lists(&holding.holder),
-        None => lists(&Holder { name: typed::name(&member.name), identity: None }),
-    }
+    let wanted = to_holder(member);
+    member.holding.as_ref().is_some_and(|holding| holding.unit == unit.address)
+        || to_owned_unit(unit.clone()).holders.iter().any(|holder| holder.resembles(&wanted))
 }
 
 /// A phone number belongs to a person, so it can also be changed through another of their flats.

@@ -1,6 +1,6 @@
 //! Lists and loads versions of the roll.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use yepiao_assembly::roll_import::typed;
@@ -19,6 +19,7 @@ use zeroize::Zeroizing;
 
 use crate::base::{column, expiry};
 use crate::owners::masked_lists::{self, MaskedList};
+use crate::owners::rolls::checksum::Checksum;
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::VersionTotals;
 use crate::owners::rolls::voting_names::load_differing;
@@ -151,8 +152,8 @@ impl StoredRoll {
 }
 
 /// Finds the unit with this address in a version, without loading the other units. Decryption
-/// detects any change to the unit's content, but only [`open`] checks the unit against the roll's
-/// recorded digest.
+/// detects any change to the unit's content, but only [`open`] checks the unit against the version's
+/// digest or checksum.
 pub(crate) fn find_unit(
     ctx: &mut Context<'_>,
     community: &CommunityId,
@@ -186,7 +187,7 @@ pub(crate) fn load_masked_roll(
     // Use the same cache key as for the published roll, so that the cache holds only one copy.
     let digest = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.masked_digest;
     expiry::check_not_erased(ctx, version)?;
-    masked_lists::get_list(ctx, &digest, |ctx| {
+    masked_lists::get_list(ctx, digest.as_deref().unwrap_or(version.as_str()), |ctx| {
         let stored = open(ctx, community, version)?;
         Ok(unknown::label_voters(&stored.roll, stored.masked))
     })
@@ -211,8 +212,32 @@ pub(crate) fn load_masked_part(
 
 const DIGEST_MISMATCH: &str = "does not match its stored digest";
 
-/// Decrypts a version and builds its masked roll. Fails unless both match the digests stored when
-/// it was created.
+fn differs(stored: Option<&str>, computed: Digest) -> bool {
+    stored.is_some_and(|stored| stored != computed.to_string())
+}
+
+pub(super) fn open_salt(
+    ctx: &Context<'_>,
+    version: &Version,
+) -> Result<Zeroizing<[u8; SALT_BYTES]>> {
+    let plain = ctx.vault.open(StorageLocation(SALT_COLUMN, &version.id), &version.salt)?;
+    Ok(Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).or_corrupt(SALT_COLUMN)?))
+}
+
+/// Computes a version's digests if it has none. `roll` must be its whole content.
+pub fn with_digests(ctx: &Context<'_>, version: Version, roll: &Roll) -> Result<Version> {
+    if version.digest.is_some() {
+        return Ok(version);
+    }
+
+    let salt = open_salt(ctx, &version)?;
+    let digest = roll.digest(&salt).or_corrupt("rolls.digest")?.to_string();
+    let masked_digest = roll.masked().digest().or_corrupt("rolls.masked_digest")?.to_string();
+    Ok(Version { digest: Some(digest), masked_digest: Some(masked_digest), ..version })
+}
+
+/// Decrypts a version and builds its masked roll. Fails unless it matches the digests, or else the
+/// checksum, stored when it was created.
 pub fn open(
     ctx: &mut Context<'_>,
     community: &CommunityId,
@@ -235,7 +260,7 @@ pub(crate) fn open_part(
     let (version, roll, digest) = load_with_digest(ctx, community, version, scope)?;
     let masked = roll.masked();
     let masked_digest = masked.digest().or_corrupt("rolls.masked_digest")?;
-    if scope.is_empty() && masked_digest.to_string() != version.masked_digest {
+    if scope.is_empty() && differs(version.masked_digest.as_deref(), masked_digest) {
         return Err(inconsistent(&version.id, DIGEST_MISMATCH));
     }
 
@@ -263,8 +288,8 @@ pub(crate) fn load_part(
     load_with_digest(ctx, community, version, scope).map(|(_, roll, _)| roll)
 }
 
-/// Checks the whole version against its stored digest, and returns the roll of the scope with its
-/// own digest.
+/// Checks the whole version against its stored digest or checksum, and returns the roll of the
+/// scope with its own digest.
 fn load_with_digest(
     ctx: &mut Context<'_>,
     community: &CommunityId,
@@ -279,20 +304,15 @@ fn load_with_digest(
     };
     // Drop the rows before computing the digest; otherwise a large roll needs twice the memory.
     let (whole, part) = {
-        let mut rows = Vec::new();
-        Unit::for_each_in_version(ctx, community, version.number, |_, unit| {
-            rows.extend(unit.rows());
-        })?;
+        let mut rows = load_rows(ctx, &version)?;
         let whole = build(&rows)?;
         rows.retain(|row| extent_covers(scope, &row.address));
         (whole, if scope.is_empty() { None } else { Some(build(&rows)?) })
     };
 
-    let plain = ctx.vault.open(StorageLocation(SALT_COLUMN, &version.id), &version.salt)?;
-    let salt =
-        Zeroizing::new(<[u8; SALT_BYTES]>::try_from(plain.as_slice()).or_corrupt(SALT_COLUMN)?);
+    let salt = open_salt(ctx, &version)?;
     let digest = whole.digest(&salt).or_corrupt("rolls.digest")?;
-    if digest.to_string() != version.digest {
+    if differs(version.digest.as_deref(), digest) {
         return Err(inconsistent(&version.id, DIGEST_MISMATCH));
     }
 
@@ -304,6 +324,31 @@ fn load_with_digest(
         Zeroizing::new(Digest::of_parts(&[b"yepiao/part-salt/v1|", salt.as_slice(), &parts]).0);
     let digest = part.digest(&part_salt).or_corrupt("rolls.digest")?;
     Ok((version, part, digest))
+}
+
+/// Returns the rows of a version's right holders. A version without a digest must match its
+/// checksum.
+fn load_rows(ctx: &mut Context<'_>, version: &Version) -> Result<Vec<HolderRow>> {
+    let mut checksum =
+        version.digest.is_none().then(|| Checksum::open(ctx, version)).transpose()?;
+    let mut rows = Vec::new();
+    let mut addresses = HashSet::new();
+    Unit::for_each_in_version(ctx, &version.community_id, version.number, |id, unit| {
+        rows.extend(unit.rows());
+
+        // An amendment overlooks a row whose sort key was altered, and adds its address again.
+        // Skipping the second row makes the checksum fail.
+        if let Some(checksum) = &mut checksum
+            && addresses.insert(unit.address.clone())
+        {
+            checksum.toggle(&id, &unit.address);
+        }
+    })?;
+
+    if checksum.is_some_and(|checksum| !checksum.is_empty(version.counting())) {
+        return Err(inconsistent(&version.id, "does not match its stored checksum"));
+    }
+    Ok(rows)
 }
 
 /// Computes each right holder's lookup key from the ID number. If a holder has no ID number, the

@@ -44,15 +44,20 @@ pub(crate) struct Renaming {
     pub(crate) namesakes: Vec<Owner>,
 }
 
-/// Returns the units whose voting names were changed by the version with this number.
+/// Returns those of the units whose voting names were changed by the version with this number.
 pub(crate) fn list_renamed(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     number: i64,
+    addresses: &[&UnitAddress],
 ) -> Result<HashMap<UnitAddress, Renaming>> {
+    let sort_keys: Vec<String> = addresses.iter().map(|address| address.sort_key()).collect();
+    let mut rows = roll_unit::list_by_places(ctx.conn, community, &sort_keys)?;
+    rows.retain(|row| row.since == number || row.until == Some(number));
+
     let mut old_contents = HashMap::new();
     let mut new_units = Vec::new();
-    for row in roll_unit::list_changed(ctx.conn, community, number)? {
+    for row in rows {
         let unit = Unit::open(ctx.vault, &row)?;
         if row.since == number {
             new_units.push(unit);

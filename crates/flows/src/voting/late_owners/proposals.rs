@@ -28,12 +28,13 @@ struct Edit<'e> {
     roll_number: i64,
 }
 
-/// Proposes the newest version's changes of names to every poll whose roll is frozen. The community
-/// must be locked.
+/// Proposes the newest version's changes of names to every poll whose roll is frozen. `saved` are the
+/// units that it added or changed. The community must be locked.
 pub(crate) fn follow_roll(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     account: &AccountId,
+    saved: &[&UnitAddress],
 ) -> Result<()> {
     let polls = list_frozen_polls(ctx, community)?;
     if polls.is_empty() {
@@ -41,7 +42,7 @@ pub(crate) fn follow_roll(
     }
 
     let roll_number = roll::latest_version_number(ctx.conn, community)?;
-    let renamed = voting_names::list_renamed(ctx, community, roll_number)?;
+    let renamed = voting_names::list_renamed(ctx, community, roll_number, saved)?;
     for poll in polls {
         propose(ctx, &poll, &renamed, Edit { account, roll_number })?;
     }

@@ -177,16 +177,19 @@ fn involves_other_flats(
     unit: &Unit,
     change: &OwnerChange,
 ) -> Result<bool> {
+    if unit.content.developer.is_some() {
+        return Ok(true);
+    }
+
     let community = &poll.row.community_id;
     let version = poll.row.roll_version_id.as_ref().ok_or(Error::NotFound)?;
     let number = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.number;
 
     let parties = [change.content.added.as_slice(), change.content.removed.as_slice()].concat();
-    let held = rolls::holders::list_units(ctx, community, number, |holder| {
+    let held = rolls::holders::list_units_by_name(ctx, community, number, &parties, |holder| {
         has_name(&parties, &holder.name)
     })?;
-    Ok(unit.content.developer.is_some()
-        || held.iter().any(|other| other.is_flat && other.address != unit.address))
+    Ok(held.iter().any(|other| other.is_flat && other.address != unit.address))
 }
 
 /// Raises an objection, because one person must not exclude an owner without a public answer.
