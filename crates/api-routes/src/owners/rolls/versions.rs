@@ -5,20 +5,21 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollChange, RollVoter, Weights};
 use yepiao_api::{
-    Access, Body, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
-    Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    Access, Answer, Body, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
+    Result, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Change, Finding};
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::version::{self, Version};
 use yepiao_flows::owners::rolls::{overlaps, restore, voters};
+use yepiao_flows::{Error, Permission};
 use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 
+use crate::owners::rolls::decisions::CheckedChange;
 use crate::owners::rolls::views::RollEffects;
 
 /// Path parameters of a roll version.
@@ -385,17 +386,28 @@ struct RestoreVersionBody {
         (status = 200, description = "The newest version has the same content", body = RollVersion)
     )
 )]
-fn restore_version(
+async fn restore_version(
     call: StaffCall,
     path: PathParams<VersionPath>,
     body: Body<RestoreVersionBody>,
-) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
+) -> Answer {
+    let bytes = body.raw_bytes();
+    let prepared = call.query_value(move |ctx, access| {
         let RestoreVersionBody { base, reason } = body.read()?;
-        let saved = restore::restore(ctx, access, &path.version, &base, &reason)?;
+        match restore::prepare_restoration(ctx, access, &path.version, &base, &reason) {
+            // A repeated request is stale by now, but the write may find its stored reply.
+            Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),
+            prepared => Ok(CheckedChange::Valid(prepared?)),
+        }
+    });
+    let prepared = prepared.await?;
+
+    call.write(bytes, move |ctx, access| {
+        let saved = restore::restore(ctx, access, prepared.get()?)?;
         let status = if matches!(saved, SavedVersion::Created(_)) { 201 } else { 200 };
         reply::json(status, &RollVersion::from_row(saved.version())?)
     })
+    .await
 }
 
 /// Preview how restoring an older version of the roll would affect owners.

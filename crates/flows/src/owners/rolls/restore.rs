@@ -8,27 +8,37 @@ use yepiao_store::owners::roll::RollOrigin;
 use crate::accounts::audit::{self, Action};
 use crate::base::files::room::{self, Allowance};
 use crate::base::{expiry, fields};
-use crate::owners::phone_changes::Cause;
+use crate::owners::phone_changes::{Cause, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;
-use crate::owners::rolls::create::{NewVersion, RemovalLimit, SavedVersion, create_version};
+use crate::owners::rolls::create::{
+    NewVersion, NextVersion, RemovalLimit, SavedVersion, prepare_version,
+};
 use crate::owners::rolls::effects::{self, Effects};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-/// Creates a version with the content of an older one. `base` is the newest version that the caller
-/// has seen; fails with [`Refusal::Stale`] if there is a newer one. Phone numbers are not part of a
-/// version: each right holder who comes back has the numbers that were last stored for them.
-pub fn restore(
+/// A restoration that is computed, but not written yet.
+pub struct PreparedRestoration {
+    old: Version,
+    base: RollId,
+    next: NextVersion,
+    phones: Vec<PhoneUpdate>,
+}
+
+/// Computes a version with the content of an older one. It only reads, so it does not block other
+/// writers. `base` is the newest version that the caller has seen; fails with [`Refusal::Stale`] if
+/// there is a newer one.
+pub fn prepare_restoration(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     version: &RollId,
     base: &RollId,
     reason: &str,
-) -> Result<SavedVersion> {
+) -> Result<PreparedRestoration> {
     let reason = fields::line("reason", reason, 1000)?;
     let community = access.community();
-    let newest = lock_latest_version(ctx, community)?;
+    let newest = latest(ctx, community)?;
     let old = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     let previous = newest.filter(|newest| newest.id == *base).ok_or(Refusal::Stale)?;
 
@@ -46,7 +56,24 @@ pub fn restore(
         phones: GivenPhones::new(),
         removal_limit: RemovalLimit::Any,
     };
-    let saved = create_version(ctx, access, new, Cause::WholeRoll(version))?;
+    let (next, phones) = prepare_version(ctx, access, new)?;
+    Ok(PreparedRestoration { old, base: base.clone(), next, phones })
+}
+
+/// Stores a restoration, unless the roll has changed since it was prepared. Phone numbers are not
+/// part of a version: each right holder who comes back has the numbers that were last stored for
+/// them.
+pub fn restore(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    PreparedRestoration { old, base, next, phones }: &PreparedRestoration,
+) -> Result<SavedVersion> {
+    let newest = lock_latest_version(ctx, access.community())?;
+    if newest.is_none_or(|newest| newest.id != *base) {
+        return Err(Refusal::Stale.into());
+    }
+
+    let saved = next.save(ctx, access, Cause::WholeRoll(&old.id), phones)?;
     if let SavedVersion::Created(created) = &saved {
         let details = [("number", created.number.into()), ("restored", old.number.into())];
         audit::record_in_community(ctx, access, Action::RollRestored, &created.id, &details)?;
