@@ -98,7 +98,7 @@ fn measure_read<'s>(
     }
 }
 
-/// Resends flats as they are. A `PUT` that changes one costs as much as `units_correct`.
+/// Resends flats as they are. `benches/sale` measures a `PUT` that changes one.
 fn measure_repeated_put(world: &World<'_>, meter: &Meter<'_>) {
     let client = create_client(&world.people["chair"], json!({ "scopes": ["roll"] }));
     let flats = format!("/api/v1/communities/{}/roll/flats", world.community);

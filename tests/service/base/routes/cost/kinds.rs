@@ -86,7 +86,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     // Makes, checks or compares a version of the roll, whose digest covers every unit.
     Reading {
         measured: "units_effects rolls_effects rolls_show polls_preview_step polls_road polls_show_handover rolls_list_namesakes",
-        once: "imports_accept claims_confirm units_correct units_delete_flat rolls_restore rolls_decide_overlap communities_rehearse polls_begin
+        once: "imports_accept rolls_restore rolls_decide_overlap communities_rehearse polls_begin
             polls_change polls_publish_roll polls_announce polls_begin_next_vote polls_begin_again polls_begin_revote
             polls_create_run_off nominations_record lists_create_list lists_update_list lists_publish_list lists_save_list_shares
             notices_begin notices_freeze terms_create_term terms_update_term terms_add_member terms_update_member
@@ -179,6 +179,10 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          filing_list_documents filing_add_document filing_download_document filing_remove_document papers_show_scan
          papers_keep_scan slips_show_visit_photo notices_show_photo notices_download_taken_down_file
          rulings_upload_order rulings_download_order",
+    ),
+    (
+        "changes one flat, as `benches/sale` does",
+        "claims_confirm units_correct units_delete_flat",
     ),
     (
         "finds one row by its key",
