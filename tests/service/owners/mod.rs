@@ -1,5 +1,6 @@
 //! Tests of the owner roll, owner registration and SMS.
 
+mod amendments;
 mod claims;
 mod decisions;
 mod flat_sync;
