@@ -1,4 +1,4 @@
--- A version that amends one unit has no digests, because they cover the whole roll.
+-- A version that amends one unit has no digests until a poll uses it, because they cover the whole roll.
 ALTER TABLE rolls RENAME COLUMN digest TO old_digest;
 ALTER TABLE rolls RENAME COLUMN masked_digest TO old_masked_digest;
 ALTER TABLE rolls ADD COLUMN digest TEXT;

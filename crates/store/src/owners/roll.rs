@@ -30,8 +30,8 @@ pub struct Version {
     pub totals: String,
     /// The encrypted salt.
     pub salt: String,
-    /// Salted digest of the roll, hexadecimal. Not stored if the version was made without reading
-    /// the whole roll.
+    /// Salted digest of the roll, hexadecimal. A version that was made without reading the whole
+    /// roll has none until [`save_digests`].
     pub digest: Option<String>,
     /// Digest of the masked roll, hexadecimal. Stored together with `digest`.
     pub masked_digest: Option<String>,
@@ -72,6 +72,19 @@ pub fn add(conn: &mut Connection, version: &Version) -> Result<()> {
 pub fn publish(conn: &mut Connection, id: &RollId) -> Result<bool> {
     let row = rolls::table.find(id).filter(rolls::complete.eq(false));
     Ok(diesel::update(row).set(rolls::complete.eq(true)).execute(conn)? == 1)
+}
+
+/// Stores the digests of a version that has none yet.
+pub fn save_digests(
+    conn: &mut Connection,
+    id: &RollId,
+    digest: &str,
+    masked_digest: &str,
+) -> Result<()> {
+    let row = rolls::table.find(id).filter(rolls::digest.is_null());
+    let digests = (rolls::digest.eq(digest), rolls::masked_digest.eq(masked_digest));
+    diesel::update(row).set(digests).execute(conn)?;
+    Ok(())
 }
 
 /// Records that a client made this version by syncing a flat or importing with an API token.

@@ -79,7 +79,8 @@ pub(super) struct RollVersion {
     with_parking: Weights,
     without_parking: Weights,
     /// SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
-    /// before hashing. It can be `null` for an amendment, except when you get the version by its id.
+    /// before hashing. It can be `null` for an amendment that no poll has used, except when you get
+    /// the version by its id.
     #[schema(required = true)]
     digest: Option<String>,
     /// SHA-256 of the public list (canonical JSON). It is `null` whenever `digest` is.

@@ -6,7 +6,8 @@
 //! list byte for byte, and fails if a byte differs.
 //!
 //! The digests cover the whole roll, so the version of an amendment does not store them. It is
-//! checked against its `checksum` instead, and its digests are computed when it is opened.
+//! checked against its `checksum` instead, and its digests are computed when it is opened. They
+//! are stored once a poll uses the version.
 //!
 //! Rotating the vault's keys does not change these digests, because they are computed before
 //! encryption. The key for hashing ID numbers never changes ([`crate::base::secrets`]), because the

@@ -50,8 +50,7 @@ pub fn publish_roll(
 
     check_items(ctx, access, poll)?;
     add_new_holidays(ctx, access, poll)?;
-    poll.row.roll_version_id = Some(stored.version.id.clone());
-    poll.row.masked_digest = Some(stored.masked_digest.to_string());
+    attach(ctx, poll, &stored)?;
     // `waiting_rows` is 0, because an import becomes a version only after all of its rows have been
     // decided.
     apply(
@@ -62,6 +61,20 @@ pub fn publish_roll(
         WaiverReasons::default(),
     )?;
     publish_masked_roll(ctx, poll, &stored)
+}
+
+/// Makes this the poll's roll. The version keeps its digests from then on, so that it can be found
+/// by the poll's. A part of the community has digests of its own.
+fn attach(ctx: &mut Context<'_>, poll: &mut LockedPoll, stored: &StoredRoll) -> Result<()> {
+    let masked_digest = stored.masked_digest.to_string();
+    if poll.scope.is_empty() {
+        let digest = stored.digest.to_string();
+        roll::save_digests(ctx.conn, &stored.version.id, &digest, &masked_digest)?;
+    }
+
+    poll.row.roll_version_id = Some(stored.version.id.clone());
+    poll.row.masked_digest = Some(masked_digest);
+    Ok(())
 }
 
 /// Checks the items again, because the draft may have moved to a place with fewer seats.
@@ -190,8 +203,7 @@ pub(super) fn apply_corrections(
     let new = rolls::open_part(ctx, access.community(), &corrected.id, &poll.scope)?;
     check_publishable(ctx, access, poll, &new)?;
 
-    poll.row.roll_version_id = Some(new.version.id.clone());
-    poll.row.masked_digest = Some(new.masked_digest.to_string());
+    attach(ctx, poll, &new)?;
     poll.course = poll.course.clone().with_corrected_roll(new.digest);
     Ok(published::correct_roll(ctx.conn, &poll.row.id, &serialize_masked_roll(&new)?)?)
 }
