@@ -11,6 +11,7 @@ pub(super) const OTHERS: usize = 20;
 
 /// Why a row needs a person's decision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "service", derive(strum::IntoStaticStr), strum(serialize_all = "snake_case"))]
 #[serde(rename_all = "snake_case")]
 pub enum RowCode {
     /// The ID number was rounded to 15 digits by a spreadsheet, or contains asterisks.

@@ -37,6 +37,8 @@ mod reading;
 mod samples;
 mod section;
 mod sheet;
+#[cfg(feature = "service")]
+pub mod single;
 mod stored;
 mod template;
 pub mod typed;
@@ -58,7 +60,7 @@ pub use layout::describe_missing_columns;
 pub use layout::{Column, Layout, Mapping, recognise};
 pub use notes::Note;
 #[cfg(feature = "service")]
-pub use offers::{Offer, OfferKind, Question};
+pub use offers::{Offer, OfferKind, Question, UNKNOWN_OWNER};
 pub use preview::{ImportedHolder, Preview, Row, preview};
 pub use questions::{AnswersFault, RowAnswer, answers, questions};
 pub use sheet::{Book, Bound, ImportRefusal};

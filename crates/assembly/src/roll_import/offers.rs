@@ -22,7 +22,7 @@ const MAX_SHOWN: usize = 6;
 /// A placeholder for a missing ID number, so that the rest still line up with their owners.
 const NO_NUMBER: &str = "无";
 /// The placeholder name for an unknown owner.
-const UNKNOWN_OWNER: &str = "待查";
+pub const UNKNOWN_OWNER: &str = "待查";
 
 /// The kind of a suggested answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -257,8 +257,7 @@ fn fill_defaults(draft: &mut Draft, layouts: &[Layout]) {
     }
 
     if draft.basis.is_none() {
-        let basis =
-            if draft.certificate.is_empty() { AreaBasis::Contract } else { AreaBasis::Register };
+        let basis = draft.likely_basis();
         draft.basis = Some(basis);
         if basis_column {
             let from = std::mem::take(&mut draft.basis_text);

@@ -22,22 +22,22 @@ pub fn name(typed: &str) -> String {
     }
 }
 
-/// Whether a name carries a remark such as `(已故)`, which [`name`] removes.
-pub fn mentions_death(typed: &str) -> bool {
-    matches!(owners(typed), Owners::Deceased(_))
-}
-
 /// Whether a name is an organisation's, regardless of its ID number.
 pub fn is_organisation(name: &str) -> bool {
     owner::is_organisation(name)
 }
 
+/// The document type to assume for a number from a form, which does not ask for one. Eight digits
+/// are a Taiwan permit, and other numbers show their own type.
+pub fn id_kind(number: &str) -> &'static str {
+    let written = identity::written(number);
+    let is_permit = written.len() == 8 && written.bytes().all(|byte| byte.is_ascii_digit());
+    if is_permit { "台胞证" } else { "" }
+}
+
 /// Parses an ID number. Returns `None` if its format or check digit is wrong.
 pub fn number(typed: &str) -> Option<Identity> {
-    // Forms do not ask for the document type, so treat eight digits as a Taiwan permit (台胞证).
-    let written = identity::written(typed);
-    let is_permit = written.len() == 8 && written.bytes().all(|byte| byte.is_ascii_digit());
-    match identity::identity(typed, false, is_permit.then_some(identity::Document::Other), false) {
+    match identity::identity(typed, false, identity::document(id_kind(typed)), false) {
         Number::Good { kind, number, .. } => Some(Identity { kind, number }),
         _ => None,
     }

@@ -91,24 +91,31 @@ const OUTLIER_FACTOR: u64 = 5;
 
 /// Flags likely decimal errors, such as 895.6 m² among flats of 90 m². Villas are exempt.
 fn flag_area_outliers(drafts: &mut [Draft]) {
-    let is_home = |draft: &Draft| draft.likely_use() == UnitUse::Residential && !draft.villa;
-    let mut areas: Vec<u64> =
-        drafts.iter().filter(|draft| is_home(draft)).filter_map(|draft| draft.area).collect();
-    areas.sort_unstable();
-    let Some(median) = areas
-        .get(areas.len().div_euclid(2))
-        .copied()
-        .filter(|_| areas.len() >= MIN_HOMES_FOR_MEDIAN)
-    else {
-        return;
-    };
+    let Some(median) = find_median_area(drafts.iter().filter_map(Draft::home_area)) else { return };
+    for draft in drafts {
+        draft.flag_if_outlier(median);
+    }
+}
 
-    for draft in drafts.iter_mut().filter(|draft| is_home(draft)) {
-        let Some(area) = draft.area else { continue };
+/// Returns `None` if there are too few homes.
+pub(super) fn find_median_area(home_areas: impl Iterator<Item = u64>) -> Option<u64> {
+    let mut areas: Vec<u64> = home_areas.collect();
+    areas.sort_unstable();
+    areas.get(areas.len().div_euclid(2)).copied().filter(|_| areas.len() >= MIN_HOMES_FOR_MEDIAN)
+}
+
+impl Draft {
+    /// The area, if this is a home other than a villa.
+    pub(super) fn home_area(&self) -> Option<u64> {
+        self.area.filter(|_| self.likely_use() == UnitUse::Residential && !self.villa)
+    }
+
+    pub(super) fn flag_if_outlier(&mut self, median: u64) {
+        let Some(area) = self.home_area() else { return };
         if area > median.saturating_mul(OUTLIER_FACTOR)
             || area.saturating_mul(OUTLIER_FACTOR) < median
         {
-            draft.flag_for_review(
+            self.flag_for_review(
                 RowCode::AreaImplausible,
                 Some(Field::Area),
                 &SquareMetres(area).to_string(),

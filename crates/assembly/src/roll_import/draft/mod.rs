@@ -161,6 +161,13 @@ impl Draft {
         self.purpose.unwrap_or(self.presumed)
     }
 
+    /// The stated area basis, or else the one that the certificate suggests.
+    pub(super) fn likely_basis(&self) -> AreaBasis {
+        let assumed =
+            if self.certificate.is_empty() { AreaBasis::Contract } else { AreaBasis::Register };
+        self.basis.unwrap_or(assumed)
+    }
+
     /// Flags the row for review, unless a person has already confirmed it.
     pub(super) fn flag_for_review(
         &mut self,

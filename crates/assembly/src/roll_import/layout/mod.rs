@@ -153,6 +153,30 @@ pub struct Layout {
 }
 
 impl Layout {
+    /// The layout of a row whose cells are already labelled with these fields.
+    #[cfg(feature = "service")]
+    pub(super) fn of_fields(fields: impl Iterator<Item = Field>) -> Self {
+        let mut columns = Vec::new();
+        let mut by_field = BTreeMap::new();
+        for (index, field) in fields.enumerate() {
+            let heading = field.title().to_owned();
+            columns.push(Column { letter: letter(index), heading, field: Some(field) });
+            by_field.insert((field, Role::Whole), vec![index]);
+        }
+
+        Self {
+            sheet: String::new(),
+            heading_line: None,
+            columns,
+            position: 0,
+            lines: Lines::Range(0..0),
+            by_field,
+            section: Section::default(),
+            notes: Vec::new(),
+            marks: BTreeMap::new(),
+        }
+    }
+
     /// Whether a row needs review because its flat or owner is struck out.
     pub(super) fn asks_about_strikethrough(&self, line: &Line) -> bool {
         self.columns.iter().zip(&line.cells).any(|(column, cell)| {

@@ -40,7 +40,7 @@ const DEVELOPER_SUFFIXES: [&str; 8] =
     ["", "自持", "未售", "未出售", "持有", "所有", "名下", "留存"];
 
 /// Placeholders written instead of a name.
-const PLACEHOLDERS: [&str; 68] = [
+const PLACEHOLDERS: [&str; 69] = [
     "家属或租户",
     "空置",
     "空房",
@@ -96,6 +96,7 @@ const PLACEHOLDERS: [&str; 68] = [
     "〃",
     "\"",
     "null",
+    "undefined",
     "nan",
     "nil",
     "n/a",
