@@ -253,11 +253,12 @@ pub(crate) fn request_review(
 
     let addresses = [claims::address(claim)];
     let Some(unit) = list_voting_units(ctx, &poll, &addresses)?.pop() else { return Ok(None) };
-    let Some(claimant) = claims::claimant_name(ctx, claim)? else { return Ok(None) };
+    let Some(claimants) = claims::claimant_name(ctx, claim)? else { return Ok(None) };
+    let claimant = claimants.split('、').next().unwrap_or_default();
 
     let mut expected = unit.content.list_voting_names();
     for mut change in list_for_units(ctx, poll_id, &addresses)? {
-        if change.is_waiting() && has_name(&change.content.added, &claimant) {
+        if change.is_waiting() && has_name(&change.content.added, claimant) {
             change.row.claim_id = Some(claim.id.clone());
             change.save(ctx)?;
             return Ok(Some(unit.content.area));
@@ -268,7 +269,7 @@ pub(crate) fn request_review(
     let newest = rolls::amend::find_unit(ctx, access.community(), &unit.address)?;
     let Some(newest) = newest else { return Ok(None) };
     let mut content = compare(&expected, &newest.list_voting_names());
-    content.added.retain(|name| has_name(std::slice::from_ref(name), &claimant));
+    content.added.retain(|name| has_name(std::slice::from_ref(name), claimant));
     if content.added.is_empty() {
         return Ok(None);
     }
