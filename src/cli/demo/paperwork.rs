@@ -44,6 +44,7 @@ fn to_approval(stage: &Stage<'_>, details: &Value) -> Value {
         "base": text(details, "base"),
         "becomes": change,
         "unit": unit,
+        "confirm": ["area_implausible", "owner_placeholder", "two_owners_unclear"],
         "answer": answer
     })
 }

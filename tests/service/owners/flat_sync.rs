@@ -379,9 +379,9 @@ fn a_flat_names_the_owner_whose_data_is_wrong(server: &Server) {
         assert_eq!(problem["errors"][0]["pointer"], pointer);
     }
 
-    let masked = second(json!({ "name": "王五(已故)", "phone": "139****0001" }));
+    let masked = second(json!({ "name": "王五", "id_number": "无", "phone": "139****0001" }));
     let saved = firm.put("3/2/501", &masked).ok(200);
-    assert_eq!(saved["unreadable"], json!(["/owners/1/name", "/owners/1/phone"]));
+    assert_eq!(saved["unreadable"], json!(["/owners/1/id_number", "/owners/1/phone"]));
     assert!(firm.put("3/2/501", &saved).ok(200)["unreadable"].is_null());
 }
 
@@ -471,9 +471,10 @@ fn a_token_cannot_replace_an_id_number_that_staff_added(server: &Server) {
 fn two_names_are_not_stored_as_one_owner(server: &Server) {
     let firm = Firm::new(server, &build_roll());
 
-    let problem = firm.put("3/2/501", &owned_by(&["张三、王芳"])).problem(422, "field_invalid");
+    firm.put("3/2/501", &owned_by(&["张三、王芳"])).ok(200);
 
-    assert_eq!(problem["errors"][0]["pointer"], "/owners/0/name");
+    let owners = firm.look("3/2/501")["owners"].take();
+    assert_eq!((&owners[0]["name"], &owners[1]["name"]), (&json!("张三"), &json!("王芳")));
 }
 
 fn a_client_can_take_back_its_own_mistakes(server: &Server) {

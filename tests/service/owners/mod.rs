@@ -2,6 +2,7 @@
 
 mod claims;
 mod decisions;
+mod flat_reading;
 mod flat_sync;
 mod json_rows;
 mod large;

@@ -271,7 +271,7 @@ fn a_roll_change_preview_counts_invalidated_responses_and_changed_phones(server:
     );
     assert_eq!(
         preview(json!({ "owners": [{ "name": "司马青", "phone": MEMBERS_PHONE }] })).ok(200),
-        effects(1, 1)
+        merge(effects(1, 1), &json!({ "removed_owners": [0] }))
     );
     assert_eq!(preview(json!({ "leave_out": true })).ok(200), effects(1, 0));
     preview(json!({ "owners": [{ "name": "司马青", "phone": "12" }] }))

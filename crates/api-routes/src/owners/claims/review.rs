@@ -25,6 +25,7 @@ use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
 use crate::owners::claims::StoredFile;
+use crate::owners::rolls::units::UnusualValue;
 
 /// Path parameters of a claim.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -165,6 +166,9 @@ struct Confirmation {
     guardian: Option<String>,
     /// The unit to add, if `becomes` is `new_unit`.
     unit: Option<NewUnit>,
+    /// The codes of errors to overrule, because the values are right although they are unusual.
+    #[serde(default)]
+    confirm: Vec<UnusualValue>,
     /// The answer for the claimant.
     #[schema(min_length = 1, max_length = 500)]
     answer: String,
@@ -178,7 +182,7 @@ struct NewUnit {
     #[serde(rename = "use")]
     purpose: UnitUse,
     /// Area in 0.01 m².
-    #[schema(minimum = 1, maximum = 10_000_000)]
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
     area_centi_m2: u64,
     /// Where the area comes from: the property `register`, a `survey` or the sales `contract`.
     area_basis: AreaBasis,
@@ -254,6 +258,7 @@ impl Confirmation {
             share: self.share.clone(),
             certificate: self.certificate.clone(),
             guardian: self.guardian.clone(),
+            confirmed: self.confirm.iter().copied().map(Into::into).collect(),
         };
 
         Ok(match self.becomes.as_str() {

@@ -5,26 +5,28 @@ use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Access, Body, CommunityPath, FlatPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall,
-    add_routes,
+    Access, Answer, Body, CommunityPath, FlatPath, NO_BODY, PathParams, PendingAnswer, Result,
+    Router, StaffCall, add_routes,
 };
-use yepiao_election::roll::{AreaBasis, UnitUse};
-use yepiao_flows::Permission;
+use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
+use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
+use yepiao_flows::owners::rolls::reading::GivenUnit;
 use yepiao_flows::owners::rolls::sync::{self, SavedFlat, SyncedFlat, SyncedOwner};
+use yepiao_flows::{CommunityAccess, Context, Permission};
 use zeroize::Zeroizing;
 
-use crate::owners::rolls::units::RollUnit;
+use crate::owners::rolls::units::{RollUnit, UnusualValue};
 
 /// A flat and its owners. Omitted fields stay as they are.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct FlatContent {
-    /// The default for a new flat is `residential`.
+    /// The default for a new flat is `residential`, unless its address indicates another use.
     #[serde(default, rename = "use")]
     purpose: Option<UnitUse>,
     /// The area in 0.01 m². A new flat needs it.
-    #[schema(minimum = 1, maximum = 10000000, example = 8956)]
+    #[schema(minimum = 1, maximum = 1000000000, example = 8956)]
     area_centi_m2: Option<u64>,
     /// The source of the area: `register`, `survey` or `contract`. The default for a new flat is
     /// `contract`.
@@ -32,6 +34,10 @@ struct FlatContent {
     /// All of the flat's owners. A new flat needs at least one.
     #[schema(min_items = 1, max_items = 50)]
     owners: Option<Vec<FlatOwner>>,
+    /// The codes of errors to overrule, because the values are right although they are unusual.
+    /// A limited token cannot send any.
+    #[serde(default)]
+    confirm: Vec<UnusualValue>,
 
     #[serde(default, rename = "id")]
     _id: IgnoredField,
@@ -53,9 +59,11 @@ struct FlatContent {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct FlatOwner {
-    /// The full name. A masked one, such as `王**`, is refused.
+    /// The full name, read as in an import, or `空置` if the flat's owner is unknown.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
+    /// The kind of ID document in Chinese, such as `护照`. ID cards and companies do not need it.
+    id_kind: Option<String>,
     /// If it is omitted or empty, the owner with this name keeps their ID number. Only a keyed
     /// digest and the last four characters are stored.
     #[schema(value_type = Option<String>, max_length = 40)]
@@ -65,6 +73,9 @@ struct FlatOwner {
     /// number that the owner registered or staff entered always stays.
     #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
+    /// The name of a minor's guardian.
+    #[schema(value_type = Option<String>, max_length = 60)]
+    guardian: Option<Zeroizing<String>>,
 }
 
 /// A flat as it was saved.
@@ -72,8 +83,8 @@ struct FlatOwner {
 struct StoredFlat {
     #[serde(flatten)]
     flat: RollUnit,
-    /// JSON pointers to what was left out: a phone number that could not be read, or a remark such
-    /// as `(已故)` in a name. To report a death, use an import. Missing if nothing was left out.
+    /// JSON pointers to the phone and ID numbers that could not be read, and were left out. Missing
+    /// if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false, example = json!(["/owners/0/phone"]))]
     unreadable: Vec<String>,
@@ -81,13 +92,21 @@ struct StoredFlat {
 
 impl From<FlatContent> for SyncedFlat {
     fn from(content: FlatContent) -> Self {
-        let to_synced =
-            |FlatOwner { name, id_number, phone }| SyncedOwner { name, id_number, phone };
+        let to_synced = |FlatOwner { name, id_kind, id_number, phone, guardian }| SyncedOwner {
+            name,
+            id_kind,
+            id_number,
+            phone,
+            guardian,
+        };
 
         Self {
-            purpose: content.purpose,
-            area: content.area_centi_m2,
-            area_basis: content.area_basis,
+            unit: GivenUnit {
+                purpose: content.purpose,
+                area: content.area_centi_m2,
+                area_basis: content.area_basis,
+            },
+            confirmed: content.confirm.into_iter().map(Into::into).collect(),
             owners: content.owners.map(|owners| owners.into_iter().map(to_synced).collect()),
         }
     }
@@ -126,6 +145,9 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
 /// change reads the whole roll, so use an import for many changes and for the first roll
 /// (`no_roll`).
 ///
+/// A new value that an import would hold for review gives 422, with the import's code in `errors`.
+/// A missing ID number is accepted.
+///
 /// You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
 /// registration or, with an API token, before a change by staff. A token that is limited to `roll`
 /// cannot change any flat during a poll (`roll_in_use`), or a committee member's flat
@@ -141,21 +163,50 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
         (status = 201, description = "A new flat", body = StoredFlat, headers(("Location" = String)))
     )
 )]
-fn put_flat(call: StaffCall, path: PathParams<FlatPath>, body: Body<FlatContent>) -> PendingAnswer {
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let given = SyncedFlat::from(body.read()?);
-        let unreadable = given.list_unreadable();
+async fn put_flat(call: StaffCall, path: PathParams<FlatPath>, body: Body<FlatContent>) -> Answer {
+    let address = path.to_address();
+    let stores_reply = call.header("idempotency-key").is_some();
 
-        match sync::put(ctx, access, &path.to_address(), &given)? {
-            SavedFlat::Existing(flat) => {
-                reply::json(200, &StoredFlat { flat: flat.into(), unreadable })
+    // Most requests are refused or change nothing, and must not keep a ballot waiting.
+    let answer_by_reading = {
+        let address = address.clone();
+        let body = body.clone();
+        move |ctx: &mut Context<'_>, access: &CommunityAccess| {
+            let given = SyncedFlat::from(body.read()?);
+            if sync::check_put(ctx, access, &address, &given)? || stores_reply {
+                return Ok(None);
             }
-            SavedFlat::Created(flat) => {
-                let stored = StoredFlat { flat: flat.into(), unreadable };
-                Ok(reply::with_header(reply::json(201, &stored)?, "Location", stored.flat.link))
-            }
+            save_flat(ctx, access, &address, &given).map(Some)
         }
+    };
+    if let Some(answer) = call.query_value(answer_by_reading).await? {
+        return Ok(reply::send(answer));
+    }
+
+    call.write(body.raw_bytes(), move |ctx, access| {
+        save_flat(ctx, access, &address, &body.read()?.into())
     })
+    .await
+}
+
+fn save_flat(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    address: &UnitAddress,
+    given: &SyncedFlat,
+) -> Result<Reply> {
+    let saved = sync::put(ctx, access, address, given)?;
+    let unreadable = given.list_unreadable();
+
+    match saved {
+        SavedFlat::Existing(flat) => {
+            reply::json(200, &StoredFlat { flat: flat.into(), unreadable })
+        }
+        SavedFlat::Created(flat) => {
+            let stored = StoredFlat { flat: flat.into(), unreadable };
+            Ok(reply::with_header(reply::json(201, &stored)?, "Location", stored.flat.link))
+        }
+    }
 }
 
 /// Remove a flat from the roll.

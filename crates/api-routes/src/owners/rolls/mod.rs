@@ -15,7 +15,7 @@ mod questions;
 mod rows;
 mod stairs;
 mod template;
-mod units;
+pub(super) mod units;
 mod versions;
 mod views;
 mod voters;

@@ -10,13 +10,15 @@ use yepiao_api::{
     Access, Body, CommunityPath, PathParams, PendingAnswer, QueryParams, Rfc3339, Router,
     StaffCall, add_routes, to_rfc3339,
 };
+use yepiao_assembly::roll_import::RowCode;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::{AreaBasis, IdentityKind, UnitUse};
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::correct::{
-    CorrectedOwner, Correction, correct, predict_correction,
+    CorrectedOwner, Correction, Prediction, correct, predict_correction,
 };
+use yepiao_flows::owners::rolls::reading::GivenUnit;
 use yepiao_flows::owners::rolls::units::{self, UnitSummary};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::TextEnum;
@@ -261,6 +263,32 @@ fn show_owners(
     })
 }
 
+/// An error about a flat that staff can overrule. An import holds a row for review with the same
+/// code.
+#[derive(Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub(in crate::owners) enum UnusualValue {
+    AreaImplausible,
+    OwnerPlaceholder,
+    OwnerDeceased,
+    TwoOwnersUnclear,
+    IdCheckDigit,
+    MinorWithoutGuardian,
+}
+
+impl From<UnusualValue> for RowCode {
+    fn from(value: UnusualValue) -> Self {
+        match value {
+            UnusualValue::AreaImplausible => Self::AreaImplausible,
+            UnusualValue::OwnerPlaceholder => Self::OwnerPlaceholder,
+            UnusualValue::OwnerDeceased => Self::OwnerDeceased,
+            UnusualValue::TwoOwnersUnclear => Self::TwoOwnersUnclear,
+            UnusualValue::IdCheckDigit => Self::IdCheckDigit,
+            UnusualValue::MinorWithoutGuardian => Self::MinorWithoutGuardian,
+        }
+    }
+}
+
 /// The correction of a unit. Fields that are omitted stay as they are.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -277,25 +305,31 @@ struct UnitCorrection {
     #[serde(default, rename = "use")]
     purpose: Option<UnitUse>,
     /// The area in 0.01 m².
-    #[schema(minimum = 1, maximum = 10000000)]
+    #[schema(minimum = 1, maximum = 1000000000)]
     area_centi_m2: Option<u64>,
     /// The source of the area: `register`, `survey` or `contract`.
     area_basis: Option<AreaBasis>,
     /// The new, complete list of the unit's right holders.
     #[schema(max_items = 50)]
     owners: Option<Vec<OwnerCorrection>>,
+    /// The codes of errors to overrule, because the values are right although they are unusual.
+    #[serde(default)]
+    confirm: Vec<UnusualValue>,
 }
 
 impl UnitCorrection {
     /// Returns the new data (`None` to remove the unit) and the reason for the correction.
     fn into_parts(self) -> (Option<Correction>, String) {
-        let Self { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners } = self;
+        let Self { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners, confirm } =
+            self;
         let to_owner =
             |OwnerCorrection { name, id_number, phone, replaces_phones, is_deceased }| {
                 CorrectedOwner { name, id_number, phone, replaces_phones, is_deceased }
             };
         let owners = owners.map(|owners| owners.into_iter().map(to_owner).collect());
-        ((!leave_out).then_some(Correction { purpose, area, area_basis, owners }), reason)
+        let unit = GivenUnit { purpose, area, area_basis };
+        let confirmed = confirm.into_iter().map(RowCode::from).collect();
+        ((!leave_out).then_some(Correction { unit, owners, confirmed }), reason)
     }
 }
 
@@ -329,6 +363,8 @@ struct OwnerCorrection {
 /// polls get the correction when they are announced. If a phone number changes, the service logs
 /// the change, notifies the old number and revokes that owner's passes. Only the chair and members
 /// may do this.
+///
+/// A value that an import would hold for review gives 422, with the import's code in `errors`.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/units/{unit}/correct",
@@ -350,6 +386,18 @@ fn correct_unit(
     })
 }
 
+/// What a correction would do.
+#[derive(Serialize, ToSchema)]
+struct CorrectionEffects {
+    #[serde(flatten)]
+    effects: RollEffects,
+    /// The owners who are missing from the new list, as positions in the response of `look`.
+    /// Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    removed_owners: Vec<usize>,
+}
+
 /// Preview how correcting a unit would affect owners.
 ///
 /// It changes nothing. Only the chair and members may do this.
@@ -360,7 +408,7 @@ fn correct_unit(
     operation_id = "effects",
     params(CommunityPath, UnitPath),
     request_body = UnitCorrection,
-    responses((status = 200, description = "The effects", body = RollEffects))
+    responses((status = 200, description = "The effects", body = CorrectionEffects))
 )]
 fn preview_correction(
     call: StaffCall,
@@ -369,15 +417,8 @@ fn preview_correction(
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
         let (correction, reason) = body.read()?.into_parts();
-        reply::json(
-            200,
-            &RollEffects::from(predict_correction(
-                ctx,
-                access,
-                &path.unit,
-                correction.as_ref(),
-                &reason,
-            )?),
-        )
+        let Prediction { effects, removed_owners } =
+            predict_correction(ctx, access, &path.unit, correction.as_ref(), &reason)?;
+        reply::json(200, &CorrectionEffects { effects: effects.into(), removed_owners })
     })
 }

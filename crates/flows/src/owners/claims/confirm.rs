@@ -2,7 +2,8 @@
 
 use serde_json::Value;
 use yepiao_assembly::message::set::Decision as Notice;
-use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::roll_import::single::OwnerCells;
+use yepiao_assembly::roll_import::{RowCode, typed};
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
 use yepiao_store::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision};
@@ -15,6 +16,8 @@ use crate::owners::claims::{PersonalData, RETENTION, late};
 use crate::owners::messages;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
+use crate::owners::rolls::reading::{FlatReader, GivenUnit, Source};
+use crate::owners::rolls::registrations::find_listed;
 use crate::owners::rolls::{self, Amendment, UnitChange, UnitContent};
 use crate::{CommunityAccess, Context, FieldError, InternalError, Refusal, Result};
 
@@ -29,6 +32,8 @@ pub struct DocumentData {
     pub certificate: Option<String>,
     /// The guardian (监护人).
     pub guardian: Option<String>,
+    /// The objections that the staff member has checked and overruled.
+    pub confirmed: Vec<RowCode>,
 }
 
 /// How a confirmed claim changes the roll.
@@ -69,9 +74,6 @@ impl RollChange {
     }
 }
 
-/// Largest area accepted for a unit, in 0.01 m²: a hundred thousand square metres.
-const MAX_AREA: u64 = 10_000_000;
-
 const fn field_error(field: &'static str, reason: FieldError) -> Refusal {
     Refusal::Field { field, reason }
 }
@@ -98,6 +100,7 @@ pub fn confirm(
         return Err(Refusal::TitleDocumentMissing.into());
     }
 
+    let content = content.filter(|content| Some(content) != current.as_ref());
     let area = content.as_ref().map(|content| content.area);
     let given = (!person.phone.is_empty()).then(|| GivenNumbers::Verified(person.phone.clone()));
     let cause = Cause::Claim(id);
@@ -186,24 +189,18 @@ fn build_unit_content(
         if current.is_some() {
             return Err(field_error("becomes", FieldError::Taken).into());
         }
-        if !(1..=MAX_AREA).contains(area) {
-            return Err(field_error("unit/area_centi_m2", FieldError::Unknown).into());
-        }
 
-        let owner = build_owner(ctx, community, person, document)?;
-        let holder = owner.key(ctx.vault, community, unit);
-        let content = UnitContent {
-            purpose: *purpose,
-            area: *area,
-            area_basis: *area_basis,
-            developer: None,
-            representative: None,
-            owners: vec![owner],
-        };
+        let given =
+            GivenUnit { purpose: Some(*purpose), area: Some(*area), area_basis: Some(*area_basis) };
+        let mut reader = FlatReader::new(ctx, access, Source::Registration, &document.confirmed)?;
+        let mut content = reader.read_unit(ctx, unit, None, &given)?;
+        content.owners = read_claimants(ctx, reader, &[], person, document)?;
+        let holder = find_first_key(ctx, community, unit, &content.owners)?;
         return Ok((Some(content), holder));
     }
 
     let mut content = current.ok_or(field_error("becomes", FieldError::Unknown))?;
+    let listed = content.owners.clone();
     let document = match roll_change {
         RollChange::UpdateContact => {
             let holder = rolls::find_holder(ctx, community, unit, &person.name, None)?;
@@ -214,12 +211,10 @@ fn build_unit_content(
             document
         }
         RollChange::ReplaceOwner { replaced_name: Some(name), document } => {
-            let name = typed::name(name);
-            let old_len = content.owners.len();
-            content.owners.retain(|owner| typed::name(&owner.name) != name);
-            if content.owners.len() == old_len {
-                return Err(field_error("instead_of", FieldError::Unknown).into());
-            }
+            let replaced = rolls::Owner::new(ctx.vault, community, name.to_string(), None);
+            let position = find_listed(&[replaced], &listed).pop().flatten();
+            let position = position.ok_or(field_error("instead_of", FieldError::Unknown))?;
+            content.owners.retain(|owner| Some(owner) != listed.get(position));
             document
         }
         RollChange::IdentifyOwner(_) if !content.is_owner_unknown() => {
@@ -240,30 +235,62 @@ fn build_unit_content(
     content.developer = None;
     content.representative = None;
 
-    let owner = build_owner(ctx, community, person, document)?;
-    let holder = owner.key(ctx.vault, community, unit);
-    content.owners.push(owner);
+    let reader = FlatReader::new(ctx, access, Source::Registration, &document.confirmed)?;
+    let claimants = read_claimants(ctx, reader, &listed, person, document)?;
+    let holder = find_first_key(ctx, community, unit, &claimants)?;
+
+    // A claimant who is already on the flat must not be listed twice.
+    for position in find_listed(&claimants, &listed).into_iter().flatten() {
+        content.owners.retain(|owner| Some(owner) != listed.get(position));
+    }
+    content.owners.extend(claimants);
+    content.owners.sort();
     Ok((Some(content), holder))
 }
 
-fn build_owner(
+/// Returns the owners that a claim names. Those who are `listed` keep what the roll knows.
+fn read_claimants(
     ctx: &Context<'_>,
-    community: &CommunityId,
+    mut reader: FlatReader<'_>,
+    listed: &[rolls::Owner],
     person: &PersonalData,
     document: &DocumentData,
-) -> Result<rolls::Owner> {
-    let invalid = field_error("id_number", FieldError::Characters);
-    let number = match &document.id_number {
-        Some(number) => Some(typed::number(number).ok_or(invalid)?),
-        None => None,
-    };
+) -> Result<Vec<rolls::Owner>> {
     let line = |name, text: &Option<String>| {
         text.as_ref().map(|text| fields::line(name, text, 60)).transpose()
     };
-    let mut owner =
-        rolls::Owner::new(ctx.vault, community, typed::name(&person.name), number.as_ref());
-    owner.share = line("share", &document.share)?;
-    owner.certificate = line("certificate", &document.certificate)?.unwrap_or_default();
-    owner.guardian = line("guardian", &document.guardian)?;
-    Ok(owner)
+    let share = line("share", &document.share)?;
+    let certificate = line("certificate", &document.certificate)?;
+    let guardian = line("guardian", &document.guardian)?;
+
+    let id_number = document.id_number.as_deref().map_or("", String::as_str);
+    let cells = OwnerCells {
+        name: &person.name,
+        id_kind: typed::id_kind(id_number),
+        id_number,
+        phone: "",
+        guardian: guardian.as_deref().unwrap_or_default(),
+    };
+    let items = reader.read_owners(ctx, listed, &[cells])?;
+    reader.finish(&[])?;
+
+    let mut claimants: Vec<_> = items.into_iter().flatten().map(|entry| entry.owner).collect();
+    for claimant in &mut claimants {
+        claimant.share = share.clone().or(claimant.share.take());
+        if let Some(certificate) = &certificate {
+            claimant.certificate.clone_from(certificate);
+        }
+    }
+    Ok(claimants)
+}
+
+/// The claim's phone number belongs to the owner whom it names first.
+fn find_first_key(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    unit: &UnitAddress,
+    claimants: &[rolls::Owner],
+) -> Result<OwnerId> {
+    let first = claimants.first().ok_or(InternalError::Bug("an accepted claim names nobody"))?;
+    Ok(first.key(ctx.vault, community, unit))
 }

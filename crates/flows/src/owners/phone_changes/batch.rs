@@ -108,7 +108,11 @@ impl<'c> Batch<'c> {
     /// Whether a file still has a number that the owner or staff removed. Its other numbers for
     /// this holder are just as old, and may have been removed with it.
     fn imports_removed_number(&self, ctx: &Context<'_>, update: &PhoneUpdate) -> bool {
-        let Some(GivenNumbers::Imported(numbers)) = &update.given else { return false };
+        let Some(GivenNumbers::Imported(numbers) | GivenNumbers::OfFlat { numbers, .. }) =
+            &update.given
+        else {
+            return false;
+        };
         let is_imported = |digest: &String| {
             let to_digest = |number: &String| digest_number(ctx, self.community, Some(number));
             numbers.iter().filter_map(to_digest).any(|imported| imported == *digest)

@@ -33,12 +33,24 @@ enum PhoneSource {
 struct Phone {
     number: Zeroizing<String>,
     source: PhoneSource,
+    /// The sort key of the flat that brought this number, if it came as [`GivenNumbers::OfFlat`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    flat: Option<String>,
+}
+
+impl Phone {
+    fn new(number: &str, source: PhoneSource) -> Self {
+        Self { number: Zeroizing::new(number.to_owned()), source, flat: None }
+    }
 }
 
 /// An update to a right holder's phone numbers.
 pub enum GivenNumbers {
     /// The numbers listed in a roll file.
     Imported(Vec<String>),
+    /// The numbers listed for one of the holder's several flats, given by its sort key. They replace
+    /// only what that flat brought before, or else the flats would overwrite each other's numbers.
+    OfFlat { flat: String, numbers: Vec<String> },
     /// A number that the holder provided and staff verified. It becomes the preferred number.
     Verified(Zeroizing<String>),
     /// A verified number that replaces the holder's mobile numbers. Landlines are kept.
@@ -89,24 +101,37 @@ impl Phones {
                 phones.retain(|phone| phone.source == PhoneSource::Person);
                 for number in numbers {
                     if !phones.iter().any(|phone| *phone.number == *number) {
-                        phones.push(Phone {
-                            number: Zeroizing::new(number.clone()),
-                            source: PhoneSource::File,
-                        });
+                        phones.push(Phone::new(number, PhoneSource::File));
                     }
                 }
             }
+            GivenNumbers::OfFlat { flat, numbers } => add_for_flat(phones, flat, numbers),
             GivenNumbers::Verified(number) => {
                 phones.retain(|phone| phone.number != *number);
-                phones.insert(0, Phone { number: number.clone(), source: PhoneSource::Person });
+                phones.insert(0, Phone::new(number, PhoneSource::Person));
             }
             GivenNumbers::Replacing(number) => {
                 phones.retain(|phone| is_landline(&phone.number));
-                phones.insert(0, Phone { number: number.clone(), source: PhoneSource::Person });
+                phones.insert(0, Phone::new(number, PhoneSource::Person));
             }
             GivenNumbers::Removed => phones.retain(|phone| is_landline(&phone.number)),
         }
         phones.truncate(MAX_PHONES);
+    }
+}
+
+/// Puts new numbers before the other imported ones. None is pushed out of a full list, because its
+/// flat would bring it back.
+fn add_for_flat(phones: &mut Vec<Phone>, flat: &str, numbers: &[String]) {
+    phones.retain(|phone| phone.flat.as_deref() != Some(flat) || numbers.contains(&phone.number));
+
+    let mut position = phones.partition_point(|phone| phone.source == PhoneSource::Person);
+    for number in numbers {
+        if phones.len() < MAX_PHONES && !phones.iter().any(|phone| *phone.number == *number) {
+            let flat = Some(flat.to_owned());
+            phones.insert(position, Phone { flat, ..Phone::new(number, PhoneSource::File) });
+            position = position.saturating_add(1);
+        }
     }
 }
 

@@ -7,6 +7,7 @@ use yepiao_store::ids::OwnerId;
 
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Owner, Unit};
+use crate::owners::rolls::registrations::Person;
 use crate::owners::rolls::version::Version;
 use crate::{Context, Result};
 
@@ -25,14 +26,11 @@ pub(super) fn carry_identities(
     }
 
     let community = &base.community_id;
-    let mut known: HashMap<_, Option<Owner>> = HashMap::new();
+    let mut known: HashMap<_, Vec<Owner>> = HashMap::new();
     Unit::for_each_in_version(ctx, community, base.number, |_, unit| {
-        for owner in unit.content.owners.into_iter().filter(is_carried) {
-            // A name that two of a unit's owners share identifies neither.
-            known
-                .entry((unit.address.clone(), name::to_key(&owner.name)))
-                .and_modify(|earlier| *earlier = None)
-                .or_insert(Some(owner));
+        let carried: Vec<Owner> = unit.content.owners.into_iter().filter(is_carried).collect();
+        if !carried.is_empty() {
+            known.insert(unit.address, carried);
         }
     })?;
     let names_by_identity: HashMap<String, String> = imported_owners()
@@ -40,16 +38,18 @@ pub(super) fn carry_identities(
         .collect();
 
     for Unit { address, content } in units {
-        let identities: Vec<_> =
+        let Some(carried) = known.get(address) else { continue };
+        let carried = Person::list(carried);
+        let mut identities: Vec<_> =
             content.owners.iter().filter_map(Owner::identity).cloned().collect();
+
         for owner in content.owners.iter_mut().filter(|owner| owner.identity().is_none()) {
-            let holding = (address.clone(), name::to_key(&owner.name));
-            let Some(earlier) = known.remove(&holding).flatten() else { continue };
+            let Some(earlier) = find_only_namesake(&carried, owner) else { continue };
             let Some(identity) = earlier.identity() else { continue };
 
             // The old roll must not make the new file contradict itself.
             let name = names_by_identity.get(&identity.number).unwrap_or(&earlier.name);
-            let is_renamed = name::to_key(name) != name::to_key(&earlier.name);
+            let is_renamed = !name::is_same(name, &earlier.name);
             if is_renamed || identities.contains(identity) {
                 continue;
             }
@@ -59,11 +59,19 @@ pub(super) fn carry_identities(
                 &owner.key(ctx.vault, community, address),
                 &OwnerId::new(&identity.number),
             );
-            owner.take_identity_from(&earlier, name);
+            owner.take_identity_from(earlier, name);
+            identities.push(identity.clone());
         }
         content.owners.sort();
     }
     Ok(())
+}
+
+/// A name that two of a unit's owners share identifies neither.
+fn find_only_namesake<'o>(people: &[Person<'o>], owner: &Owner) -> Option<&'o Owner> {
+    let wanted = Person::of(owner);
+    let mut namesakes = people.iter().filter(|person| person.has_name_of(&wanted));
+    namesakes.next().filter(|_| namesakes.next().is_none()).map(|person| person.owner)
 }
 
 fn move_numbers(phones: &mut GivenPhones, from: &OwnerId, to: &OwnerId) {

@@ -33,6 +33,7 @@ pub mod namesakes;
 mod omitted;
 mod outdated;
 pub mod overlaps;
+pub mod reading;
 pub(crate) mod registrations;
 mod rehearse;
 pub(crate) mod replay;

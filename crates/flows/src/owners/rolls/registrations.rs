@@ -2,6 +2,8 @@
 
 use std::collections::HashMap;
 
+use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::spelling::name;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::claim::{self, Claim};
@@ -11,7 +13,6 @@ use yepiao_store::upkeep::erasure;
 
 use crate::owners::claims;
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
-use crate::owners::rolls::succession::normalized_name;
 use crate::owners::rolls::version::Version;
 use crate::{Context, Result};
 
@@ -43,12 +44,13 @@ impl Registration {
         self.before.as_ref().map(|before| before.owners.as_slice()).unwrap_or_default()
     }
 
-    fn find_claimant(&self) -> Option<&Owner> {
-        self.owners_after.iter().find(|owner| !self.owners_before().contains(owner))
+    /// One registration can name several owners.
+    fn list_claimants(&self) -> impl Iterator<Item = &Owner> {
+        self.owners_after.iter().filter(|owner| !self.owners_before().contains(owner))
     }
 
     fn lists_claimant(&self, owners: &[Owner]) -> bool {
-        self.find_claimant().is_some_and(|claimant| includes(owners, claimant))
+        self.list_claimants().next().is_some_and(|claimant| includes(owners, claimant))
     }
 
     /// Whether the claimant still owns the unit.
@@ -86,7 +88,7 @@ impl Registration {
     /// to the unit stay.
     pub(crate) fn revert(&self) -> Option<UnitContent> {
         let mut content = self.current.content.clone();
-        if let Some(claimant) = self.find_claimant() {
+        for claimant in self.list_claimants() {
             content.owners.retain(|owner| !is_same_person(owner, claimant));
         }
 
@@ -110,23 +112,77 @@ impl Registration {
     }
 }
 
-/// Compares two entries of one unit. Either may lack an ID number.
+/// An entry of a unit, prepared for comparison. Reading a name costs far more than comparing it.
+pub(super) struct Person<'o> {
+    pub(super) owner: &'o Owner,
+    name: String,
+}
+
+impl<'o> Person<'o> {
+    pub(super) fn of(owner: &'o Owner) -> Self {
+        Self { owner, name: typed::name(&owner.name) }
+    }
+
+    pub(super) fn list(owners: &'o [Owner]) -> Vec<Self> {
+        owners.iter().map(Self::of).collect()
+    }
+
+    pub(super) fn has_spelling_of(&self, other: &Self) -> bool {
+        self.name == other.name
+    }
+
+    /// Ignores the script, as in 陳國華 and 陈国华, and accepts either half of 李大卫 David Lee.
+    pub(super) fn has_name_of(&self, other: &Self) -> bool {
+        self.has_spelling_of(other) || name::is_same(&self.name, &other.name)
+    }
+
+    /// Whether both have an ID number, and it is the same.
+    pub(super) fn has_number_of(&self, other: &Self) -> bool {
+        let identities = self.owner.identity().zip(other.owner.identity());
+        identities.is_some_and(|(own, others)| own.number == others.number)
+    }
+
+    /// Decides whether two entries of one unit are the same person. Either may lack an ID number.
+    pub(super) fn is(&self, other: &Self) -> bool {
+        let has_number = |owner: &Owner| owner.identity().is_some() && !owner.is_merged();
+        if has_number(self.owner) && has_number(other.owner) && !self.has_number_of(other) {
+            return false;
+        }
+
+        self.has_name_of(other) || (self.owner.is_unknown() && other.owner.is_unknown())
+    }
+}
+
 pub(super) fn is_same_person(one: &Owner, other: &Owner) -> bool {
-    let identities = one.identity().zip(other.identity());
-    let numbers_differ = identities.is_some_and(|(first, second)| first != second)
-        && !one.is_merged()
-        && !other.is_merged();
-    let names_match =
-        normalized_name(one) == normalized_name(other) || (one.is_unknown() && other.is_unknown());
-    names_match && !numbers_differ
+    Person::of(one).is(&Person::of(other))
+}
+
+/// Finds each given owner's position among the listed ones, using each at most once. An equal ID
+/// number or spelling takes precedence, because a unit can have two owners of one name.
+pub(crate) fn find_listed(given: &[Owner], listed: &[Owner]) -> Vec<Option<usize>> {
+    let given = Person::list(given);
+    let mut unmatched: Vec<_> = listed.iter().map(Person::of).enumerate().collect();
+    let mut positions = vec![None; given.len()];
+
+    for is_preferred in [Person::has_number_of, Person::has_spelling_of, Person::is] {
+        for (person, position) in given.iter().zip(&mut positions) {
+            if position.is_none() {
+                let mut matches = unmatched
+                    .extract_if(.., |(_, other)| is_preferred(person, other) && person.is(other));
+                *position = matches.next().map(|(position, _)| position);
+            }
+        }
+    }
+    positions
 }
 
 pub(super) fn includes(owners: &[Owner], wanted: &Owner) -> bool {
-    owners.iter().any(|owner| is_same_person(owner, wanted))
+    includes_all(owners, std::slice::from_ref(wanted))
 }
 
 pub(super) fn includes_all(owners: &[Owner], wanted: &[Owner]) -> bool {
-    wanted.iter().all(|owner| includes(owners, owner))
+    let people = Person::list(owners);
+    wanted.iter().map(Person::of).all(|wanted| people.iter().any(|person| person.is(&wanted)))
 }
 
 pub(super) fn are_same_people(some: &[Owner], others: &[Owner]) -> bool {

@@ -12,7 +12,7 @@ use crate::base::vault::Vault;
 use crate::owners::phone_changes::{Arrival, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Owner, Unit};
-use crate::owners::rolls::registrations::is_same_person;
+use crate::owners::rolls::registrations::Person;
 
 /// Collects one update for each right holder whose number a new version can change.
 pub(super) struct Successions<'s> {
@@ -38,9 +38,9 @@ impl<'s> Successions<'s> {
         Self { vault, community, known, updates: BTreeMap::new() }
     }
 
-    fn list_holders<'u>(&self, unit: &'u Unit) -> BTreeMap<OwnerId, &'u Owner> {
+    fn list_holders<'u>(&self, unit: &'u Unit) -> BTreeMap<OwnerId, Person<'u>> {
         let key = |owner: &Owner| owner.key(self.vault, self.community, &unit.address);
-        unit.content.owners.iter().map(|owner| (key(owner), owner)).collect()
+        unit.content.owners.iter().map(|owner| (key(owner), Person::of(owner))).collect()
     }
 
     fn update(&mut self, holder: &OwnerId) -> &mut PhoneUpdate {
@@ -73,18 +73,17 @@ impl<'s> Successions<'s> {
         incoming.retain(|key, _| outgoing.remove(key).is_none());
 
         let mut newcomers = Vec::new();
-        for (key, owner) in incoming {
-            let name = normalized_name(owner);
-            let namesake = outgoing.extract_if(.., |_, old| normalized_name(old) == name).next();
-            let Some((old_key, old_owner)) = namesake else {
+        for (key, person) in incoming {
+            let namesake = outgoing.extract_if(.., |_, old| old.has_name_of(&person)).next();
+            let Some((old_key, old_person)) = namesake else {
                 newcomers.push(key);
                 continue;
             };
 
-            let arrival = if is_merge_undone(old, new, &name) {
+            let arrival = if is_merge_undone(&old_person, &person) {
                 // After a mistaken merge, the phone number may be the other person's.
                 Arrival::Replaces(old_key)
-            } else if is_same_person(old_owner, owner) {
+            } else if old_person.is(&person) {
                 Arrival::Continues(old_key)
             } else {
                 Arrival::Namesake(old_key)
@@ -115,9 +114,7 @@ pub(super) fn normalized_name(owner: &Owner) -> String {
     name::to_key(&typed::name(&owner.name))
 }
 
-/// Whether the owner with this name was merged with a namesake, and now has no identity.
-fn is_merge_undone(old: &Unit, new: &Unit, name: &str) -> bool {
-    let has_name = |owner: &Owner| normalized_name(owner) == name;
-    old.content.owners.iter().any(|owner| owner.is_merged() && has_name(owner))
-        && new.content.owners.iter().any(|owner| owner.identity().is_none() && has_name(owner))
+/// Whether an owner was merged with a namesake, and now has no identity.
+const fn is_merge_undone(old: &Person<'_>, new: &Person<'_>) -> bool {
+    old.owner.is_merged() && new.owner.identity().is_none()
 }

@@ -4,10 +4,10 @@
 //! A change is a [correction](super::correct). Such a client mostly resends what the roll already
 //! has, so that case reads only the one flat and writes nothing.
 
-use yepiao_assembly::roll_import::typed;
-use yepiao_assembly::spelling::name;
-use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
-use yepiao_store::ids::CommunityId;
+use yepiao_assembly::roll_import::single::OwnerCells;
+use yepiao_assembly::roll_import::{RowCode, typed};
+use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::{roll, roll_unit};
 use zeroize::Zeroizing;
 
@@ -15,13 +15,12 @@ use crate::base::fields;
 use crate::owners::phone_changes::{self, Cause, NumberChange};
 use crate::owners::rolls::amend::{Amendment, UnitChange, amend};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
-use crate::owners::rolls::content::{Owner, Unit, UnitContent};
-use crate::owners::rolls::correct::{self, CorrectedOwner, Correction};
+use crate::owners::rolls::content::{Unit, UnitContent};
+use crate::owners::rolls::reading::{Entry, FlatReader, GivenUnit, Source};
 use crate::owners::rolls::spelling::resolve_address;
-use crate::owners::rolls::succession::normalized_name;
 use crate::owners::rolls::units::{self, UnitSummary};
 use crate::owners::rolls::version::{latest, lock_latest_version};
-use crate::owners::rolls::{outdated, unknown};
+use crate::owners::rolls::{lookup, outdated, token_limits};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// The reason that is stored with each version that a client makes.
@@ -29,28 +28,41 @@ const REASON: &str = "通过接口同步";
 
 /// A flat as the client knows it. Fields that are `None` stay unchanged.
 pub struct SyncedFlat {
-    pub purpose: Option<UnitUse>,
-    /// Area in 0.01 m².
-    pub area: Option<u64>,
-    pub area_basis: Option<AreaBasis>,
+    pub unit: GivenUnit,
     pub owners: Option<Vec<SyncedOwner>>,
+    /// The objections that staff have checked and overruled.
+    pub confirmed: Vec<RowCode>,
 }
 
-/// An owner as the client knows them. A missing or blank number keeps the one on the roll.
+/// An owner as the client knows them. A missing or blank value keeps the one on the roll.
 pub struct SyncedOwner {
     pub name: Zeroizing<String>,
+    pub id_kind: Option<String>,
     pub id_number: Option<Zeroizing<String>>,
     pub phone: Option<Zeroizing<String>>,
+    pub guardian: Option<Zeroizing<String>>,
+}
+
+impl SyncedOwner {
+    fn to_cells(&self) -> OwnerCells<'_> {
+        OwnerCells {
+            name: &self.name,
+            id_kind: self.id_kind.as_deref().unwrap_or_default(),
+            id_number: self.id_number.as_deref().map_or("", String::as_str),
+            phone: self.phone.as_deref().map_or("", String::as_str),
+            guardian: self.guardian.as_deref().map_or("", String::as_str),
+        }
+    }
 }
 
 impl SyncedFlat {
-    /// JSON pointers to the values that are ignored, wholly or in part: phone numbers that cannot be
-    /// read, and remarks about a death. An import accepts these too, so they do not fail the request.
+    /// JSON pointers to the ID and phone numbers that are ignored, wholly or in part. An import
+    /// reads them as missing too, so they do not fail the request.
     pub fn list_unreadable(&self) -> Vec<String> {
         let mut pointers = Vec::new();
         for (index, owner) in self.owners.iter().flatten().enumerate() {
-            if typed::mentions_death(&owner.name) {
-                pointers.push(format!("/owners/{index}/name"));
+            if owner.to_cells().has_unreadable_id() {
+                pointers.push(format!("/owners/{index}/id_number"));
             }
             if owner.phone.as_ref().is_some_and(|text| !typed::phones(text).1) {
                 pointers.push(format!("/owners/{index}/phone"));
@@ -79,6 +91,25 @@ pub fn get(
     units::summarize_unit(ctx, access, row)
 }
 
+/// Makes the checks of [`put`] that need no lock, and returns whether it would change the roll.
+pub fn check_put(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    address: &UnitAddress,
+    flat: &SyncedFlat,
+) -> Result<bool> {
+    let community = access.community();
+    latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
+
+    let address = resolve_address(ctx, community, address)?;
+    if plan_put(ctx, access, &address, flat)?.is_none() {
+        return Ok(false);
+    }
+
+    token_limits::check_no_poll_is_running(ctx, community)?;
+    Ok(true)
+}
+
 /// Creates or updates a flat.
 pub fn put(
     ctx: &mut Context<'_>,
@@ -94,7 +125,7 @@ pub fn put(
 
     let address = resolve_address(ctx, community, address)?;
     let is_new = find_content(ctx, community, &address)?.is_none();
-    apply(ctx, access, |ctx| plan_put(ctx, community, &address, flat))?;
+    apply(ctx, access, |ctx| plan_put(ctx, access, &address, flat))?;
 
     let saved = get(ctx, access, &address)?;
     Ok(if is_new { SavedFlat::Created(saved) } else { SavedFlat::Existing(saved) })
@@ -161,37 +192,43 @@ fn find_content(
 /// Returns `None` if the roll already agrees with `flat`.
 fn plan_put(
     ctx: &mut Context<'_>,
-    community: &CommunityId,
+    access: &CommunityAccess,
     address: &UnitAddress,
     flat: &SyncedFlat,
 ) -> Result<Option<Amendment>> {
-    let content = match find_content(ctx, community, address)? {
-        Some(content) => content,
-        None => begin_flat(flat)?,
+    let community = access.community();
+    let current = find_content(ctx, community, address)?;
+    if current.is_none() {
+        check_new_flat_is_complete(flat)?;
+    }
+
+    let mut reader = FlatReader::new(ctx, access, Source::Sync, &flat.confirmed)?;
+    let mut content = reader.read_unit(ctx, address, current.clone(), &flat.unit)?;
+    let items = match &flat.owners {
+        Some(owners) => {
+            let cells: Vec<_> = owners.iter().map(SyncedOwner::to_cells).collect();
+            Some(reader.read_owners(ctx, &content.owners, &cells)?)
+        }
+        None => None,
     };
-    let current = Unit { address: address.clone(), content };
+    reader.finish(&[])?;
 
-    let correction = to_correction(flat, &current.content.owners)?;
-    let (mut content, _) =
-        correct::apply_correction(ctx, community, current.clone(), &correction, REASON)?;
-
-    // The corrected owners are still in the order of the request.
-    let given = flat.owners.as_deref().unwrap_or_default();
-    let phones = plan_phones(ctx, community, &current, given, &content.owners)?;
-
-    content.owners.sort();
-    if content == current.content && phones.is_empty() {
+    let mut phones = GivenPhones::new();
+    if let Some(items) = items {
+        phones = plan_phones(ctx, community, address, &items)?;
+        content.replace_owners(items.into_iter().flatten().map(|entry| entry.owner).collect());
+    }
+    if current.as_ref() == Some(&content) && phones.is_empty() {
         return Ok(None);
     }
 
     outdated::check(ctx, community, address, Some(&content))?;
-    let change = UnitChange { unit: current.address, new_content: Some(content) };
+    let change = UnitChange { unit: address.clone(), new_content: Some(content) };
     Ok(Some(Amendment { change, phones }))
 }
 
-/// Returns the content from which a new flat starts. It has the same defaults as an import.
-fn begin_flat(flat: &SyncedFlat) -> Result<UnitContent> {
-    let missing = [(flat.area.is_none(), "area_centi_m2"), (flat.owners.is_none(), "owners")];
+fn check_new_flat_is_complete(flat: &SyncedFlat) -> Result<()> {
+    let missing = [(flat.unit.area.is_none(), "area_centi_m2"), (flat.owners.is_none(), "owners")];
     if let Some((_, field)) = missing.into_iter().find(|(is_missing, _)| *is_missing) {
         let messages = [
             "名册上没有这套房屋，请核对房号。新增房屋要填面积和业主",
@@ -199,105 +236,61 @@ fn begin_flat(flat: &SyncedFlat) -> Result<UnitContent> {
         ];
         return Err(fields::invalid_field(field, FieldError::Empty.code(), messages));
     }
-
-    Ok(UnitContent {
-        purpose: UnitUse::Residential,
-        area: 0,
-        area_basis: AreaBasis::Contract,
-        developer: None,
-        representative: None,
-        owners: Vec::new(),
-    })
+    Ok(())
 }
 
-fn to_correction(flat: &SyncedFlat, listed: &[Owner]) -> Result<Correction> {
-    let to_corrected = |(index, owner): (usize, &SyncedOwner)| -> Result<CorrectedOwner> {
-        let corrected = CorrectedOwner {
-            name: spell_name(index, &owner.name, listed)?,
-            id_number: owner.id_number.clone().filter(|number| !fields::is_blank(number)),
-            phone: None,
-            replaces_phones: false,
-            is_deceased: None,
-        };
-
-        corrected.read_identity().map_err(|refusal| point_to_owner(index, refusal))?;
-        Ok(corrected)
-    };
-    let owners = flat.owners.as_ref();
-    let owners = owners.map(|owners| owners.iter().enumerate().map(to_corrected).collect());
-
-    Ok(Correction {
-        purpose: flat.purpose,
-        area: flat.area,
-        area_basis: flat.area_basis,
-        owners: owners.transpose()?,
-    })
-}
-
-/// Adds the owner's index to a correction's error, whose pointer has none.
-fn point_to_owner(index: usize, refusal: Refusal) -> Error {
-    let Refusal::Field { field, reason } = refusal else { return refusal.into() };
-    let field = field.replacen("owners", &format!("owners/{index}"), 1);
-
-    let [chinese, english] = reason.messages();
-    fields::invalid_field(&field, reason.code(), [&chinese, &english])
-}
-
-/// Returns the roll's spelling for a listed owner, so that 陳國華 does not replace 陈国华 and erase
-/// what the roll knows about him. Refuses a new name that is masked or is really several.
-fn spell_name(index: usize, given: &str, listed: &[Owner]) -> Result<Zeroizing<String>> {
-    let name = typed::name(given);
-    let key = name::to_key(&name);
-    let exact = listed.iter().find(|owner| typed::name(&owner.name) == name);
-    let similar = listed.iter().find(|owner| normalized_name(owner) == key);
-    let placeholder =
-        listed.iter().find(|owner| owner.is_unknown() && unknown::is_placeholder(&name));
-    if let Some(owner) = exact.or(similar).or(placeholder) {
-        return Ok(Zeroizing::new(owner.name.clone()));
-    }
-
-    let field = format!("owners/{index}/name");
-    if name.contains('、') {
-        let messages = ["每位业主请单独写一项", "Send each owner as a separate item"];
-        return Err(fields::invalid_field(&field, "unusable_characters", messages));
-    }
-    if given.contains(['*', '＊']) || [unknown::LABEL, unknown::DECEASED_LABEL].contains(&given) {
-        let messages = [
-            "请填业主的全名。业主没有变的，不用传 owners",
-            "Send the owner's full name, or omit “owners” to keep the current ones",
-        ];
-        return Err(fields::invalid_field(&field, "unusable_characters", messages));
-    }
-    Ok(Zeroizing::new(given.to_owned()))
-}
-
-/// Returns a new owner's numbers, and those that would change where an owner's SMS go. They are read
-/// and ranked like those in a file, so a number that the owner registered stays in use.
+/// Returns a new owner's numbers, and those that would change where an owner's SMS go. They are
+/// ranked like those in a file, so a number that the owner registered stays in use.
 fn plan_phones(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    current: &Unit,
-    given: &[SyncedOwner],
-    owners: &[Owner],
+    address: &UnitAddress,
+    items: &[Vec<Entry>],
 ) -> Result<GivenPhones> {
     let mut phones = GivenPhones::new();
-    for (index, (given, owner)) in given.iter().zip(owners).enumerate() {
-        let found = given.phone.as_ref().map(|text| typed::phones(text).0).unwrap_or_default();
-        if found.is_empty() {
-            continue;
-        }
-        let numbers = GivenNumbers::Imported(found);
-        let holder = owner.key(ctx.vault, community, &current.address);
+    for (index, item) in items.iter().enumerate() {
+        for entry in item.iter().filter(|entry| !entry.phones.is_empty()) {
+            let holder = entry.owner.key(ctx.vault, community, address);
+            let (numbers, change) = predict_numbers(ctx, community, address, &holder, entry)?;
 
-        match phone_changes::predict(ctx, community, &holder, &numbers)? {
-            // The client may have the mobile number on another of this person's flats.
-            NumberChange::Lost => {}
-            NumberChange::Unchanged if current.content.owners.contains(owner) => {}
-            NumberChange::Unchanged | NumberChange::Changed => drop(phones.insert(holder, numbers)),
-            NumberChange::Reinstated => {
-                return Err(outdated::refuse(&[&format!("owners/{index}/phone")]));
+            match change {
+                // The client may have the mobile number on another of this person's flats.
+                NumberChange::Lost => {}
+                NumberChange::Unchanged if entry.is_listed => {}
+                NumberChange::Unchanged | NumberChange::Changed => {
+                    phones.insert(holder, numbers);
+                }
+                NumberChange::Reinstated => {
+                    return Err(outdated::refuse(&[&format!("owners/{index}/phone")]));
+                }
             }
         }
     }
     Ok(phones)
+}
+
+/// A flat's numbers are all of the owner's imported ones, unless the owner has other flats.
+fn predict_numbers(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    address: &UnitAddress,
+    holder: &OwnerId,
+    entry: &Entry,
+) -> Result<(GivenNumbers, NumberChange)> {
+    let all = GivenNumbers::Imported(entry.phones.clone());
+    let change = phone_changes::predict(ctx, community, holder, &all)?;
+
+    // Most requests repeat the SMS number, and need not look up the other flats.
+    let is_repeated = entry.is_listed && !matches!(change, NumberChange::Changed);
+    if is_repeated || entry.owner.identity().is_none() {
+        return Ok((all, change));
+    }
+    if lookup::list_held_units(ctx, community, holder)?.iter().all(|unit| unit.address == *address)
+    {
+        return Ok((all, change));
+    }
+
+    let own = GivenNumbers::OfFlat { flat: address.sort_key(), numbers: entry.phones.clone() };
+    let change = phone_changes::predict(ctx, community, holder, &own)?;
+    Ok((own, change))
 }

@@ -52,7 +52,7 @@ const PLACEHOLDERS: &[&str] = &[
     "vacant",
 ];
 
-pub(super) fn is_placeholder(name: &str) -> bool {
+fn is_placeholder(name: &str) -> bool {
     PLACEHOLDERS.iter().any(|word| word.eq_ignore_ascii_case(name))
 }
 
