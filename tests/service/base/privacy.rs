@@ -162,7 +162,7 @@ fn assert_no_owner_data_leaks(server: Server) {
         election.chair.request("PUT", &flat).json(&body).send()
     };
     put_flat(name).ok(201);
-    errors.push(put_flat(&format!("{name}、王芳")));
+    errors.push(put_flat(&format!("{name} 王芳")));
 
     let issue = json!({ "name": name, "room": "1-1-108", "contact": phone, "text": note });
     Raised::new(&server, &election.community, &issue).add_photo(&server, 60).ok(204);

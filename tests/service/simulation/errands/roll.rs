@@ -68,7 +68,8 @@ fn undo_correction(scene: &Scene<'_>) -> Option<()> {
     let community = scene.community_as(Chair);
     let before = community.post_empty("/roll/namesakes/look")?;
     let unit = find_bystanders_unit(scene)?;
-    let correction = json!({ "area_centi_m2": 99_900, "reason": "按权证更正" });
+    let correction =
+        json!({ "area_centi_m2": 99_900, "confirm": ["area_implausible"], "reason": "按权证更正" });
 
     unit.post("/look", &json!({ "purpose": "call" }));
     unit.post("/preview", &correction);
