@@ -15,6 +15,8 @@ export interface FieldProblem {
   readonly pointer: string;
   /** What is wrong, in words. */
   readonly detail: string;
+  /** The service's code for what is wrong. */
+  readonly code?: string;
 }
 
 /** Why there is no answer, in words. */
@@ -132,8 +134,8 @@ export async function refused(response: Response): Promise<Refused> {
 
 function fieldsOf(errors: unknown): FieldProblem[] {
   if (!Array.isArray(errors)) return [];
-  return errors.flatMap((own: { pointer?: unknown; detail?: unknown } | null) =>
-    typeof own?.pointer === 'string' ? [{ pointer: own.pointer, detail: typeof own.detail === 'string' ? own.detail : '' }] : [],
+  return errors.flatMap((own: { pointer?: unknown; detail?: unknown; code?: unknown } | null) =>
+    typeof own?.pointer === 'string' ? [{ pointer: own.pointer, detail: typeof own.detail === 'string' ? own.detail : '', code: typeof own.code === 'string' ? own.code : '' }] : [],
   );
 }
 

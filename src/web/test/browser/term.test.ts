@@ -180,8 +180,15 @@ for (const engine of ENGINES) {
 
     await taskOf(page, '改成新业主').getByRole('link').click();
     await page.getByText('更正名册上的这一户').click();
-    await page.getByLabel('业主，一行一位').fill('上官云');
+    await page.getByLabel('业主，一行一位').fill('王女士');
     await page.getByLabel('依据').fill('不动产权证');
+    await button(page, '更正').click();
+
+    // A confirmation is only for the name that was refused.
+    const confirmation = page.getByRole('checkbox', { name: '已经对着证件核对过，确实如此' });
+    await confirmation.check();
+    await page.getByLabel('业主，一行一位').fill('上官云');
+    await confirmation.waitFor({ state: 'detached' });
     await button(page, '更正').click();
     await page
       .getByRole('dialog')

@@ -17,6 +17,7 @@ import { useDraft } from '../draft.ts';
 import { useKeys } from '../keys.ts';
 import KeyHint from '../parts/KeyHint.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
+import UnusualValues from '../parts/UnusualValues.vue';
 import { linkToFlat } from '../roll/flats.ts';
 import { tell } from '../told.ts';
 import { usePlace } from '../work.ts';
@@ -113,6 +114,7 @@ const consequences = computed(() => {
   ];
 });
 
+const confirmed = ref<Schema<'UnusualValue'>[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
 const decide = (): Promise<void> =>
   send(async () => {
@@ -129,7 +131,13 @@ const decide = (): Promise<void> =>
           }),
         );
       } else {
-        const body = { base: details.base ?? '', becomes: value, answer, ...confirmation(fields, idNumber.value) };
+        const body = {
+          base: details.base ?? '',
+          becomes: value,
+          answer,
+          ...confirmation(fields, idNumber.value),
+          ...(confirmed.value.length > 0 && { confirm: confirmed.value }),
+        };
         await read(
           api.POST('/api/v1/communities/{community}/claims/{claim}/confirm', {
             params: { path, header: { 'If-Match': version, ...key(body) } },
@@ -206,6 +214,11 @@ const decide = (): Promise<void> =>
       <PhoneChangeNote v-if="!isRejecting" :is-first-number="details.is_owner_unknown || !details.on_roll" />
       <div class="kept">
         <FormProblem :problem="problem" />
+        <UnusualValues
+          v-model="confirmed"
+          :problem="problem"
+          :values="JSON.stringify([fields.value, confirmation(fields, idNumber)])"
+        />
         <div class="decide">
           <button type="submit" class="button" :class="isRejecting ? 'danger' : 'main'" :disabled="sending">
             {{ t(sendLabel) }}

@@ -30,11 +30,7 @@ const id = useId();
           <option v-for="(name, value) in USES" :key="value" :value="value">{{ t(name) }}</option>
         </select>
       </p>
-      <TextField
-        v-model="fields.area"
-        :label="t(DECISION_TEXTS.area)"
-        :wrong="wrong['unit/area_centi_m2'] && t(DECISION_TEXTS.areaWrong)"
-      />
+      <TextField v-model="fields.area" :label="t(DECISION_TEXTS.area)" :wrong="wrong['unit/area_centi_m2']" />
       <p class="field">
         <label :for="`${id}-basis`">{{ t(DECISION_TEXTS.areaBasis) }}</label>
         <select :id="`${id}-basis`" v-model="fields.areaBasis">
@@ -55,7 +51,7 @@ const id = useId();
       :hint="t(DECISION_TEXTS.idHint)"
       :most="40"
       optional
-      :wrong="wrong['id_number'] && t(DECISION_TEXTS.idWrong)"
+      :wrong="wrong['id_number']"
     />
     <TextField
       v-model="fields.certificate"

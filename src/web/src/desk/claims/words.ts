@@ -86,7 +86,6 @@ export const DECISION_TEXTS = {
     '可以不填。号码相同的几套房自动合成一票。号码本身不保存，只留尾号和比对用的加密值。',
     'Optional. Flats with the same owner ID number share one vote. Only the last digits and a keyed hash are stored.',
   ),
-  idWrong: bilingual('证件号码不对，请对着证件再看一遍。', 'This ID number is invalid. Check it against the document.'),
   share: bilingual('份额（没写就不填）', 'Share (if stated)'),
   certificate: bilingual('权证号（没有就不填）', 'Certificate number (if there is one)'),
   requiredCertificate: bilingual(
@@ -98,7 +97,6 @@ export const DECISION_TEXTS = {
   everybody: bilingual('原来的产权人全部换掉', 'All former owners'),
   use: bilingual('用途', 'Use'),
   area: bilingual('面积（平方米）', 'Area (m²)'),
-  areaWrong: bilingual('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
   areaBasis: bilingual('面积从哪里来？', 'Where does the area come from?'),
   answer: bilingual('给业主的答复', 'Reply to the owner (in Chinese)'),
   sendConfirm: bilingual('确认，看下一份', 'Confirm and continue'),

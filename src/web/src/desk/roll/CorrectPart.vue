@@ -11,6 +11,7 @@ import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
+import UnusualValues from '../parts/UnusualValues.vue';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
 import { usePlace } from '../work.ts';
@@ -34,8 +35,8 @@ const TEXTS = {
   area: bilingual('专有面积（平方米）', 'Area (m²)'),
   owners: bilingual('业主，一行一位', 'Owners, one per line'),
   ownersHint: bilingual(
-    '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；也可以只写姓名。证件号码和原来不同的，按换了业主算，请把手机号也写上。去世了、继承人还没定的，姓名后加（已故）；记错了加（健在）。系统会和现在的业主核对，记作您看过一次。',
-    'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. The name alone is enough. Another ID number counts as a new owner, so enter the phone too. Add (deceased) to a name if the heir is not known yet, or (living) to undo that. Your list is compared with the current owners, which is logged as access to personal data.',
+    '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；也可以只写姓名。证件号码和原来不同的，按换了业主算，请把手机号也写上。去世了、继承人还没定的，姓名后加（已故）；记错了加（健在）。有业主会被去掉的，系统先列出姓名，记作您看过一次。',
+    'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. The name alone is enough. Another ID number counts as a new owner, so enter the phone too. Add (deceased) to a name if the heir is not known yet, or (living) to undo that. You are first shown anyone who would be removed, which is logged as access to personal data.',
   ),
   leaveOut: bilingual('这一户不该在名册上，去掉', 'Remove this flat from the roll'),
   reason: bilingual('依据', 'Supporting document'),
@@ -62,7 +63,9 @@ const owners = ref('');
 const reason = ref('');
 const leaveOut = ref(false);
 const badArea = ref(false);
+const confirmed = ref<Schema<'UnusualValue'>[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
+const ownersError = computed(() => Object.entries(wrong).find(([field]) => /^(?:owners|phone)/.test(field))?.[1]);
 
 /** Parses an area such as `89.56` into hundredths of a square metre, without rounding. */
 function parseArea(text: string): number | undefined {
@@ -79,19 +82,16 @@ const describeRemoved = (names: readonly string[]) =>
     `These owners will be removed: ${names.join(', ')}. If they still own the flat, cancel and add them. If you are only correcting a typo, enter the ID number and phone too, or they will be dropped.`,
   );
 
-/** Returns the current owners who are missing from the new list. */
-async function findRemoved(people: readonly { name: string }[]): Promise<string[]> {
-  if (leaveOut.value) return [];
+/** Returns the names of the current owners at these positions. */
+async function findNames(positions: readonly number[]): Promise<string[]> {
+  if (positions.length === 0) return [];
 
-  const normalizeName = (name: string): string => name.normalize('NFKC').replace(/\s/g, '');
   const params = { path: { community, unit } };
   const current = await read(
     api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', { params, body: { purpose: 'identity' } }),
   );
 
-  return current.owners
-    .map(({ name }) => name)
-    .filter((name) => !people.some((person) => normalizeName(person.name) === normalizeName(name)));
+  return current.owners.filter((_, position) => positions.includes(position)).map(({ name }) => name);
 }
 
 function correct(): Promise<void> | undefined {
@@ -106,6 +106,7 @@ function correct(): Promise<void> | undefined {
   const changes = {
     ...(parsedArea !== undefined && { area_centi_m2: parsedArea }),
     ...(people.length > 0 && { owners: people }),
+    ...(confirmed.value.length > 0 && { confirm: confirmed.value }),
   };
   const body = { reason: reason.value, leave_out: leaveOut.value, ...(leaveOut.value ? {} : changes) };
 
@@ -115,7 +116,7 @@ function correct(): Promise<void> | undefined {
       const effects = await read(
         api.POST('/api/v1/communities/{community}/roll/units/{unit}/preview', { params, body }),
       );
-      const removed = await findRemoved(people);
+      const removed = await findNames(effects.removed_owners ?? []);
       const dropsPhone = people.some(({ id_number, phone }) => id_number && !phone) && effects.changed_phones > 0;
       if (effects.lapsing_lines > 0 || removed.length > 0 || dropsPhone) {
         warning.value = { effects, removed };
@@ -162,7 +163,7 @@ function correct(): Promise<void> | undefined {
           :hint="t(TEXTS.ownersHint)"
           :lines="3"
           :most="5000"
-          :wrong="wrong['owners'] ?? wrong['owners/name'] ?? wrong['owners/id_number'] ?? wrong['phone']"
+          :wrong="ownersError"
           :optional="!ownersOnly"
         />
         <PhoneChangeNote v-if="includesPhone" />
@@ -178,6 +179,7 @@ function correct(): Promise<void> | undefined {
         :most="1000"
         :wrong="wrong['reason']"
       />
+      <UnusualValues v-model="confirmed" :problem="problem" :values="JSON.stringify([area, owners, leaveOut])" />
       <button type="submit" class="button" :class="leaveOut ? 'danger' : 'main'" :disabled="sending">
         {{ t(TEXTS.save) }}
       </button>
