@@ -84,7 +84,8 @@ impl Insider<'_, '_> {
                 vote.correct(room, &json!({ "leave_out": true }));
                 self.untouched.remove(position);
             }
-            6 => vote.correct(room, &json!({ "area_centi_m2": 100 })),
+            6 => vote
+                .correct(room, &json!({ "area_centi_m2": 100, "confirm": ["area_implausible"] })),
             7 => {
                 vote.import(&(write_roll(&ROOMS) + &write_row(401, 401)));
                 self.untouched = ROOMS.into();

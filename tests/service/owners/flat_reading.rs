@@ -320,7 +320,7 @@ fn draw_flat(rng: &mut ChaCha20Rng, index: u32) -> (String, Value) {
     let real = pick(json!(["欧阳娜娜", "王　明", "陳國華", "格桑.次仁", "李大卫 David Lee"]));
     let odd =
         pick(json!(["王女士", "null", "张建军 李淑芬", "叶建国夫妇", "王**", "何然（已故）"]));
-    let other = pick(json!(["示范(集团)有限公司", "周梅、孙七", "Lee, David", "赵六（户主）"]));
+    let other = pick(json!(["湖光(集团)有限公司", "周梅、孙七", "Lee, David", "赵六（户主）"]));
     let name = pick(json!([real, real, real, odd, other]));
 
     let minor = with_check_digit(&format!("99010420240101{index:03}"));

@@ -31,9 +31,10 @@ pub(super) fn describe_area(area: u64, source: Source) -> Text<String> {
             "area_centi_m2 的单位是 0.01 平方米，89.56 平方米要写成 8956；不是住宅的，请写上 use",
             "The unit of area_centi_m2 is 0.01 m², so 89.56 m² is 8956. Send “use” unless it is a home",
         ],
-        Source::Correction | Source::Registration => {
-            ["请填数字，例如 89.56，并对着权证看一遍小数点", "Enter a number such as 89.56, and check its decimal point against the title deed"]
-        }
+        Source::Correction | Source::Registration => [
+            "请填数字，例如 89.56，并对着权证看一遍小数点",
+            "Enter a number such as 89.56, and check its decimal point against the title deed",
+        ],
     };
     [
         format!("{read} 平方米不像是这套房屋的面积。{chinese}"),
