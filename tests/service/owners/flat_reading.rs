@@ -376,7 +376,8 @@ fn random_flats_give_the_same_roll_or_objection_by_import_and_by_put(server: &Se
     const DRAWN_FLATS: u32 = 80;
 
     let usual = (0..).take(USUAL_FLATS).map(|index| {
-        let owner = json!({ "name": format!("孟{}", name(index)), "id_number": number(index) });
+        let owner =
+            json!({ "name": format!("孟{}", name(index)), "id_number": number(300 + index) });
         (format!("1/1/{}", 101 + index), json!({ "area_centi_m2": 8000, "owners": [owner] }))
     });
     let mut rng = ChaCha20Rng::seed_from_u64(1);
