@@ -3,6 +3,7 @@
 mod amendments;
 mod claims;
 mod decisions;
+mod flat_reading;
 mod flat_sync;
 mod json_rows;
 mod large;
