@@ -45,6 +45,28 @@ pub fn normalize_address(
     Ok(full)
 }
 
+/// Finds the roll's spelling of an address. A removed flat keeps its own address if it once stood
+/// beside a similar one. Otherwise, deleting `0101` twice would also delete `101`.
+pub(super) fn resolve_address(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    typed: &UnitAddress,
+) -> Result<UnitAddress> {
+    let address = normalize_address(ctx, community, typed)?;
+    if address == *typed {
+        return Ok(address);
+    }
+
+    let key = address.sort_key();
+    for row in roll_unit::list_by_places(ctx.conn, community, &[typed.sort_key()])? {
+        let last_version = row.until.map_or(row.since, |until| until.saturating_sub(1));
+        if roll_unit::find_in_version(ctx.conn, community, last_version, &key)?.is_some() {
+            return Ok(typed.clone());
+        }
+    }
+    Ok(address)
+}
+
 /// Returns the first of these addresses that exists in the newest version of the roll.
 fn first_existing_address(
     ctx: &mut Context<'_>,

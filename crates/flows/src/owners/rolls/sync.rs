@@ -17,10 +17,11 @@ use crate::owners::rolls::amend::{Amendment, UnitChange, amend};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::owners::rolls::correct::{self, CorrectedOwner, Correction};
+use crate::owners::rolls::spelling::resolve_address;
 use crate::owners::rolls::succession::normalized_name;
 use crate::owners::rolls::units::{self, UnitSummary};
 use crate::owners::rolls::version::{latest, lock_latest_version};
-use crate::owners::rolls::{normalize_address, outdated, unknown};
+use crate::owners::rolls::{outdated, unknown};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// The reason that is stored with each version that a client makes.
@@ -146,28 +147,6 @@ fn apply(
         roll::mark_synced(ctx.conn, &version.id)?;
     }
     Ok(())
-}
-
-/// Finds the roll's spelling of an address. A removed flat keeps its own address if it once stood
-/// beside a similar one. Otherwise, deleting `0101` twice would also delete `101`.
-fn resolve_address(
-    ctx: &mut Context<'_>,
-    community: &CommunityId,
-    typed: &UnitAddress,
-) -> Result<UnitAddress> {
-    let address = normalize_address(ctx, community, typed)?;
-    if address == *typed {
-        return Ok(address);
-    }
-
-    let key = address.sort_key();
-    for row in roll_unit::list_by_places(ctx.conn, community, &[typed.sort_key()])? {
-        let last_version = row.until.map_or(row.since, |until| until.saturating_sub(1));
-        if roll_unit::find_in_version(ctx.conn, community, last_version, &key)?.is_some() {
-            return Ok(typed.clone());
-        }
-    }
-    Ok(address)
 }
 
 fn find_content(
