@@ -52,7 +52,8 @@ impl Version {
         self.origin == RollOrigin::Amendment
     }
 
-    /// Whether this version was copied from earlier ones. Unlike a file, that needs a reason.
+    /// Whether this version was copied from earlier ones, and is not an amendment. Unlike a file,
+    /// that needs a reason.
     pub fn is_restoration(&self) -> bool {
         self.origin == RollOrigin::Import && self.reason.is_some()
     }

@@ -368,8 +368,10 @@ struct RestoreVersionBody {
 
 /// Restore an older version of the roll.
 ///
-/// The content is copied into a new version, so no version is lost. Polls whose meeting was
-/// announced keep their roll. Only the chair and members may do this.
+/// The content is copied into a new version, so no version is lost. A poll follows the restore if
+/// it only undoes corrections that staff made since the roll was published. Otherwise, publish the
+/// roll again. Polls whose meeting was announced keep their roll. Only the chair and members may do
+/// this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/versions/{version}/restore",
