@@ -105,6 +105,10 @@ fn restores_leading_zeros_in_room_numbers() {
     assert_eq!(units(&preview), ["3-2-0101", "3-2-0102", "3-2-1001", "4-1-101"]);
     assert_eq!(corrected(&preview), [(3, Repair::LeadingZeros)]);
 
+    // One padded room does not change the others.
+    let preview = preview_rows(&[zhang("101"), zhang("0102"), zhang("103")]);
+    assert_eq!(units(&preview), ["3-2-101", "3-2-102", "3-2-103"]);
+
     // With or without its leading zero, it is the same flat.
     let preview = preview_rows(&[zhang("0101"), li("101")]);
     assert_eq!(waiting(&preview), [(2, RowCode::UnitTwice), (3, RowCode::UnitTwice)]);

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use yepiao_assembly::roll_import::{
     Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, WordMeaning,
-    describe_missing_columns, preview, read,
+    check_names_are_unmasked, describe_missing_columns, preview, read,
 };
 use yepiao_election::language::Language;
 use yepiao_election::roll::Counting;
@@ -130,14 +130,17 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let mapping =
         matches.get_many::<(String, Field)>("map").into_iter().flatten().cloned().collect();
     let words = matches.get_many::<WordMeaning>("word").into_iter().flatten().cloned().collect();
-    let estate = Estate { words, has_parts: false };
+    let estate = Estate { words, flats: Vec::new() };
     let counting = load_rules(matches, lang)?;
     let decisions = load_decisions(matches, lang)?;
     let today = today(lang)?;
 
     let bytes = zeroize::Zeroizing::new(files::read(path, lang)?);
-    let found = read(&bytes)
-        .and_then(|book| preview(&book, &Mapping(mapping), &decisions, counting, today, &estate));
+    let found = read(&bytes).and_then(|book| {
+        let preview = preview(&book, &Mapping(mapping), &decisions, counting, today, &estate)?;
+        check_names_are_unmasked(&book, &preview.layouts)?;
+        Ok(preview)
+    });
     let preview = match found {
         Ok(preview) => preview,
         Err(refusal) => {

@@ -34,6 +34,9 @@ impl Chinese for ImportRefusal {
             Self::NoColumns => {
                 "找不到写着列名的一行（至少要有房号、面积、权利人姓名）；可用 --map 说明".to_owned()
             }
+            Self::MaskedNames => {
+                "姓名不全（如“王**”），像是从业票导出的表格；请用写着全名的原文件".to_owned()
+            }
         }
     }
 }

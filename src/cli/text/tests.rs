@@ -178,6 +178,7 @@ fn roll_import_messages_are_translated_into_chinese() {
         ImportRefusal::Unknown,
         ImportRefusal::Damaged,
         ImportRefusal::NoColumns,
+        ImportRefusal::MaskedNames,
     ];
     let translations: Vec<[String; 2]> = refusals
         .into_iter()
@@ -190,7 +191,7 @@ fn roll_import_messages_are_translated_into_chinese() {
     for [zh, en] in &translations {
         assert!(is_chinese(zh) && !is_chinese(en), "{zh}: {en}");
     }
-    assert_eq!(translations.iter().collect::<BTreeSet<_>>().len(), 13 + 14, "said twice");
+    assert_eq!(translations.iter().collect::<BTreeSet<_>>().len(), 14 + 14, "said twice");
 }
 
 #[test]

@@ -1,7 +1,31 @@
 //! Guesses whether a cell holds a flat, a building or another system's record number.
 
+use yepiao_election::roll::UnitAddress;
+
+use super::sheet::BROKEN;
 use super::value::width::tight;
 use super::value::{part, place, word};
+
+/// The maximum length of a building, stairwell or room. Longer text is not an address.
+const MAX_PART_CHARS: usize = 40;
+/// A room name this long is treated as a description.
+const LONG_ROOM: usize = 20;
+
+/// Whether a building, stairwell or room is too long, or was decoded wrongly.
+pub(super) fn is_unreadable(part: &str) -> bool {
+    part.chars().count() > MAX_PART_CHARS || part.contains(BROKEN)
+}
+
+/// Whether an address is missing or unreadable, or looks like a code, an area or a description.
+pub fn is_implausible_address(UnitAddress { building, stair, room }: &UnitAddress) -> bool {
+    let is_area = room.split_once('.').is_some_and(|(whole, part)| {
+        whole.len() > 1 && [whole, part].iter().all(|own| own.parse::<u32>().is_ok())
+    });
+
+    [building, stair, room].into_iter().any(|part| is_code(part) || is_unreadable(part))
+        || is_area
+        || !(1..LONG_ROOM).contains(&room.chars().count())
+}
 
 /// The length of the longest run of ASCII letters and digits.
 pub(super) fn longest_run(text: &str) -> usize {

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use yepiao_election::roll::{UnitAddress, UnitUse};
 
 use super::address::{
-    is_code, is_record_heading, is_room_number, longest_run, split_street_address,
+    is_implausible_address, is_record_heading, is_room_number, longest_run, split_street_address,
 };
 use super::code::{Repair, RowCode};
 use super::draft::Draft;
@@ -15,12 +15,12 @@ use super::layout::Layout;
 use super::notes::Note;
 use super::reading::Reading;
 use super::value::{part, place};
+use crate::spelling::address::part_of;
+use crate::spelling::listed;
 
 /// The minimum area for treating an unlabelled building as a villa, in 0.01 m².
 const MIN_HOUSE_AREA: u64 = 15_000;
 
-/// A room name this long is treated as a description.
-const LONG_ROOM: usize = 20;
 /// The number of homes needed to infer a naming pattern.
 const MIN_HOMES_FOR_PATTERN: usize = 3;
 
@@ -104,14 +104,9 @@ pub(super) fn flag_unusual_addresses(reading: &mut Reading, layouts: &[Layout]) 
         .iter_mut()
         .filter(|draft| !draft.room_typed && !draft.address.room.is_empty())
     {
-        let UnitAddress { building, stair, room } = &draft.address;
-        let is_area = room.split_once('.').is_some_and(|(whole, part)| {
-            whole.len() > 1 && [whole, part].iter().all(|own| own.parse::<u32>().is_ok())
-        });
-        let is_odd = [building, stair, room].into_iter().any(|part| is_code(part))
-            || is_area
-            || room.chars().count() >= LONG_ROOM;
-        if is_odd || (are_most_unusual && is_home(draft) && is_unusual(draft)) {
+        if is_implausible_address(&draft.address)
+            || (are_most_unusual && is_home(draft) && is_unusual(draft))
+        {
             let found = draft.address.to_string();
             draft.doubts.has_unusual_address = true;
             draft.flag_for_review(RowCode::UnitMissing, Some(Field::Room), &found, Vec::new());
@@ -119,11 +114,16 @@ pub(super) fn flag_unusual_addresses(reading: &mut Reading, layouts: &[Layout]) 
     }
 }
 
-/// Prefixes each building with its phase or zone, if the community has more than one.
-pub(super) fn add_zone_prefixes(reading: &mut Reading, has_parts: bool) {
+/// Prefixes each building with its phase or zone, if the community has more than one. Otherwise,
+/// returns the zone that the file names.
+pub(super) fn add_zone_prefixes(reading: &mut Reading, listed: &[UnitAddress]) -> Option<String> {
     let parts: BTreeSet<&String> =
         reading.drafts.iter().map(|draft| &draft.part).filter(|part| !part.is_empty()).collect();
     let parts: Vec<String> = parts.into_iter().cloned().collect();
+
+    let buildings: BTreeSet<&String> = listed.iter().map(|flat| &flat.building).collect();
+    let zones: BTreeSet<String> = buildings.into_iter().filter_map(|name| part_of(name)).collect();
+    let has_parts = zones.len() > 1 || parts.iter().any(|part| zones.contains(part));
 
     // The first phase is often unnamed, as in `3栋` alongside `二期3栋`.
     let is_later = |part: &String| part.ends_with(['期', '区', '团']) && !part.ends_with("小区");
@@ -141,7 +141,7 @@ pub(super) fn add_zone_prefixes(reading: &mut Reading, has_parts: bool) {
     if parts.is_empty()
         || !(has_parts || parts.len() > 1 || (parts.iter().any(is_later) && collides()))
     {
-        return;
+        return parts.into_iter().next();
     }
 
     for draft in reading.drafts.iter_mut().filter(|draft| !draft.part.is_empty()) {
@@ -166,6 +166,29 @@ pub(super) fn add_zone_prefixes(reading: &mut Reading, has_parts: bool) {
     }
 
     reading.notes.insert(Note::parts(&parts));
+    None
+}
+
+/// Spells each address as the roll does, or else as most rooms in its building are spelled.
+pub(super) fn respell_addresses(reading: &mut Reading, listed: &[UnitAddress]) {
+    let drafts: Vec<&mut Draft> =
+        reading.drafts.iter_mut().filter(|draft| !draft.address.room.is_empty()).collect();
+    let mut addresses: Vec<UnitAddress> =
+        drafts.iter().map(|draft| draft.address.clone()).collect();
+    listed::respell(&mut addresses, listed);
+
+    for (draft, after) in drafts.into_iter().zip(addresses) {
+        if draft.address == after {
+            continue;
+        }
+
+        let before = std::mem::replace(&mut draft.address, after.clone());
+        if after.room.starts_with('0') && !before.room.starts_with('0') {
+            draft.correct(Field::Room, &before.room, &after.room, Repair::LeadingZeros);
+        } else {
+            draft.correct(Field::Room, &before.to_string(), &after.to_string(), Repair::Place);
+        }
+    }
 }
 
 /// Splits four-part addresses such as `1-1-2-201` if the third part is always the floor. Otherwise

@@ -1,5 +1,7 @@
 //! Existing knowledge about a community that affects how a file is parsed.
 
+use yepiao_election::roll::UnitAddress;
+
 use super::field::Field;
 use super::value::width::tight;
 
@@ -11,8 +13,8 @@ pub const HIDDEN_NUMBER: &str = "****";
 pub struct Estate {
     /// The meanings of words. If a word appears twice, the later entry wins.
     pub words: Vec<WordMeaning>,
-    /// Whether the roll's building names include zones. If so, a single-zone file gets them too.
-    pub has_parts: bool,
+    /// The addresses on the roll, whose spelling the file's rows take.
+    pub flats: Vec<UnitAddress>,
 }
 
 /// A user-defined meaning for a cell value, such as `住宅` for the use code `110`.

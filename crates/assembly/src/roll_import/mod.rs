@@ -26,6 +26,7 @@ mod habits;
 mod labelled;
 mod layout;
 mod lines;
+mod masked;
 mod notes;
 mod numbers;
 #[cfg(feature = "service")]
@@ -44,6 +45,7 @@ mod units;
 mod value;
 mod without_ids;
 
+pub use address::is_implausible_address;
 pub use cause::Cause;
 pub use cells::discreet_name;
 pub use cells::{RowCell, discreet};
@@ -56,6 +58,7 @@ pub use file::read;
 pub use labelled::tabulate;
 pub use layout::describe_missing_columns;
 pub use layout::{Column, Layout, Mapping, recognise};
+pub use masked::check_names_are_unmasked;
 pub use notes::Note;
 #[cfg(feature = "service")]
 pub use offers::{Offer, OfferKind, Question};

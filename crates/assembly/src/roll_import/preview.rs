@@ -72,6 +72,8 @@ pub struct Preview {
     /// Fields that no sheet has. The use is inferred from the address, and the area basis from the
     /// certificate.
     pub assumed: Vec<Field>,
+    /// The file's only phase or zone, if it was not added to the buildings' names.
+    pub omitted_zone: Option<String>,
     /// The roll built from the accepted rows.
     pub roll: Result<Roll, Vec<RollFault>>,
     /// The positions in [`Self::taken`] of the owners whose death a reviewer has confirmed.
@@ -96,10 +98,11 @@ pub fn preview(
 
     buildings::split_rooms_with_floors(&mut reading);
     buildings::split_street_addresses(&mut reading);
-    buildings::add_zone_prefixes(&mut reading, estate.has_parts);
+    let omitted_zone = buildings::add_zone_prefixes(&mut reading, &estate.flats);
     buildings::add_levels(&mut reading);
     buildings::find_villas(&mut reading);
     buildings::flag_unusual_addresses(&mut reading, &layouts);
+    buildings::respell_addresses(&mut reading, &estate.flats);
     units::compare(&mut reading);
 
     // A decision may turn a row into one that is dropped below: a parking space without an area, or
@@ -186,6 +189,7 @@ pub fn preview(
         left_out,
         unused,
         assumed,
+        omitted_zone,
         roll,
         deceased,
         open_rows,

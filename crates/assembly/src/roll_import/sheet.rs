@@ -230,4 +230,9 @@ pub enum ImportRefusal {
     /// The columns could not be identified from headings or content.
     #[error("no line with column names found (at least room, area and owner)")]
     NoColumns,
+    /// The owners' names are masked, as in an export for staff.
+    #[error(
+        "the names are masked (王**), as in a list exported from Yepiao; use the original file with the full names"
+    )]
+    MaskedNames,
 }

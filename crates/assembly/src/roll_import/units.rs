@@ -18,7 +18,6 @@ use super::value::relation::Relation;
 /// Normalises rooms and developer-held units, and fills gaps from other rows of the same unit.
 pub(super) fn compare(reading: &mut Reading) {
     flag_date_serials(&mut reading.drafts);
-    restore_leading_zeros(&mut reading.drafts);
     resolve_developer(&mut reading.drafts);
     let certified = mark_shared_certificates(&mut reading.drafts);
     reading.note(certified, Note::one_certificate);
@@ -131,32 +130,6 @@ fn flag_date_serials(drafts: &mut [Draft]) {
     for draft in days.into_iter().filter(|draft| !draft.room_typed) {
         let room = std::mem::take(&mut draft.address.room);
         draft.flag_for_review(RowCode::UnitMissing, Some(Field::Room), &room, Vec::new());
-    }
-}
-
-/// Restores zeros that a spreadsheet removed. In a building with `0202`, `101` becomes `0101`.
-fn restore_leading_zeros(drafts: &mut [Draft]) {
-    let digits = |room: &str| !room.is_empty() && room.bytes().all(|byte| byte.is_ascii_digit());
-    let mut widths: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
-    for draft in drafts
-        .iter()
-        .filter(|draft| digits(&draft.address.room) && draft.address.room.starts_with('0'))
-    {
-        widths.entry(draft.address.building.clone()).or_default().insert(draft.address.room.len());
-    }
-
-    for draft in drafts.iter_mut().filter(|draft| digits(&draft.address.room)) {
-        // If the widths vary, the correct one is unknown.
-        let Some(widths) = widths.get(&draft.address.building).filter(|widths| widths.len() == 1)
-        else {
-            continue;
-        };
-        let width = widths.first().copied().unwrap_or(0);
-        if draft.address.room.len() < width {
-            let room = format!("{:0>width$}", draft.address.room);
-            let old = std::mem::replace(&mut draft.address.room, room.clone());
-            draft.correct(Field::Room, &old, &room, Repair::LeadingZeros);
-        }
     }
 }
 

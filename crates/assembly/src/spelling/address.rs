@@ -2,8 +2,8 @@
 
 use yepiao_election::roll::UnitAddress;
 
-use super::fold::fold;
-use super::{part, pieces, place, width};
+use super::fold::{fold, fold_for_search};
+use super::{listed, part, pieces, place, width};
 
 /// A room in a building that has a name in place of a number: `商业-1`, `商业1号铺`, `地库B001`.
 fn in_named_building(typed: &str) -> Option<[String; 3]> {
@@ -58,19 +58,133 @@ pub fn full_address(typed: &UnitAddress) -> UnitAddress {
     unit
 }
 
+/// Splits a room that includes its stairwell or its whole address. Returns `None` if there is
+/// nothing to split, and an empty room if the two name different stairwells.
+pub(crate) fn divide_room(known: &UnitAddress, text: &str) -> Option<UnitAddress> {
+    if let Some([stair, room]) = place::stair_and_room(text) {
+        return Some(if known.stair.is_empty() || known.stair == stair {
+            UnitAddress { building: known.building.clone(), stair, room }
+        } else {
+            UnitAddress { room: String::new(), ..known.clone() }
+        });
+    }
+
+    // In building 3, the room `2-501` means stairwell 2, not building 2.
+    let has_building = text.contains(['栋', '幢', '楼', '座', '#']);
+    divide_whole(text)
+        .filter(|found| (has_building || !found.stair.is_empty()) && fits(known, found))
+}
+
+/// Splits a whole address, without its zone.
+pub(crate) fn divide_whole(text: &str) -> Option<UnitAddress> {
+    let [building, stair, room] =
+        place::address(text).or_else(|| place::address(&part::split(text)?.1))?;
+    Some(UnitAddress { building, stair, room })
+}
+
+/// Whether `found` agrees with the building and stairwell that are already known.
+pub(crate) fn fits(known: &UnitAddress, found: &UnitAddress) -> bool {
+    (known.building.is_empty() || known.building == found.building)
+        && (known.stair.is_empty() || known.stair == found.stair)
+}
+
+/// The roll's buildings and the community's name, which decide what a phase in an address means.
+pub struct Site<'s> {
+    pub name: &'s str,
+    pub buildings: &'s [String],
+}
+
+impl Site<'_> {
+    /// Reads the address of a flat that is about to be written, as an import reads its row.
+    pub fn read_flat(&self, typed: &UnitAddress) -> UnitAddress {
+        let mut flat = full_address(typed);
+        let (zone, building) =
+            part::split(&flat.building).unwrap_or_else(|| (String::new(), flat.building.clone()));
+        if flat.stair.is_empty()
+            && let Some([building, stair]) = place::building_and_stair(&building)
+        {
+            flat.building = part::building_name(&zone, &building);
+            flat.stair = stair;
+        }
+
+        let flat = divide_room(&flat, &flat.room).unwrap_or(flat);
+        UnitAddress { building: self.name_building(flat.building), ..flat }
+    }
+
+    /// Whether a write may change `found`, which is one of [`list_spellings`]. Those also cover
+    /// guesses, such as `3栋` for `二期3栋` or `商业3栋`.
+    pub fn is_certain(&self, typed: &UnitAddress, found: &UnitAddress) -> bool {
+        [typed, &fold_address(typed)].into_iter().map(|typed| self.read_flat(typed)).any(|flat| {
+            // A roll of one tower may not name its building.
+            let is_tower = found.building.is_empty() && part_of(&flat.building).is_none();
+
+            fits(&flat, found)
+                || (is_tower && flat.stair == found.stair)
+                || listed::to_key(&flat) == listed::to_key(found)
+        })
+    }
+
+    /// Like [`building_on_roll`], but never picks a building that may be in another phase.
+    fn name_building(&self, typed: String) -> String {
+        let found = building_on_roll(&typed, self.buildings);
+        let found_zone = part_of(&found).unwrap_or_default();
+
+        let is_certain = match part_of(&typed) {
+            Some(zone) => zone
+                .strip_suffix(&found_zone)
+                .is_none_or(|dropped| dropped.is_empty() || names_community(dropped, self.name)),
+            // The first phase is often unnamed.
+            None => !self
+                .buildings
+                .iter()
+                .any(|name| name.starts_with(place::is_numeral) && part_of(name).is_none()),
+        };
+        if is_certain { found } else { typed }
+    }
+}
+
+/// Whether a zone is just the community's name, or a part of that name, as in `南湖花园二期`.
+pub fn names_community(zone: &str, community_name: &str) -> bool {
+    // One community often has several 苑.
+    place::COMMUNITY_SUFFIXES.iter().any(|end| *end != "苑" && zone.ends_with(end))
+        || fold_for_search(community_name).contains(&fold_for_search(zone))
+}
+
+/// Every address that an entered one can have on a roll with these buildings, most likely first.
+/// The last one is the spelling to use if the roll has none of them.
+#[cfg(feature = "service")]
+pub fn list_spellings(typed: &UnitAddress, buildings: &[String]) -> Vec<UnitAddress> {
+    let mut all = exact_addresses(typed);
+
+    // If there is only one building, either the input or the roll may omit it.
+    if let [building] = buildings {
+        let incomplete = all.iter().filter(|own| own.building.is_empty() || building.is_empty());
+        let completed: Vec<UnitAddress> = incomplete
+            .map(|own| UnitAddress { building: building.clone(), ..own.clone() })
+            .collect();
+        all.extend(completed);
+    }
+
+    let full = full_address(typed);
+    let building = building_on_roll(&full_building(&full.building), buildings);
+    all.push(UnitAddress { building, ..full });
+    all
+}
+
+fn fold_address(typed: &UnitAddress) -> UnitAddress {
+    let [building, stair, room] =
+        [&typed.building, &typed.stair, &typed.room].map(|text| fold(text).to_uppercase());
+    UnitAddress { building, stair, room }
+}
+
 /// The forms in which a roll may store an entered address, most likely first: as written,
 /// normalised, as a whole building, and split differently. The same forms of its simplest spelling
 /// follow.
 pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
-    let [building, stair, room] =
-        [&typed.building, &typed.stair, &typed.room].map(|text| fold(text).to_uppercase());
+    let folded = fold_address(typed);
     // Respelling would drop a basement room's minus sign.
-    let simplified = (!room.trim_start().starts_with('-')).then(|| respell(typed));
-    let written = if is_space_separated(typed) {
-        Vec::new()
-    } else {
-        vec![typed.clone(), UnitAddress { building, stair, room }]
-    };
+    let simplified = (!folded.room.trim_start().starts_with('-')).then(|| respell(typed));
+    let written = if is_space_separated(typed) { Vec::new() } else { vec![typed.clone(), folded] };
 
     let mut all = vec![typed.clone()];
     for address in written.iter().chain(&simplified).flat_map(list_written_addresses) {
@@ -161,16 +275,6 @@ fn list_splits(text: &str) -> Vec<UnitAddress> {
     .collect()
 }
 
-/// The possible addresses of a unit in a single-building roll. Either the input or the roll may
-/// omit the building.
-#[cfg(feature = "service")]
-pub fn addresses_in_only_building(typed: &UnitAddress, building: &str) -> Vec<UnitAddress> {
-    let all = exact_addresses(typed)
-        .into_iter()
-        .filter(|own| own.building.is_empty() || building.is_empty());
-    all.map(|own| UnitAddress { building: building.to_owned(), ..own }).collect()
-}
-
 /// Like [`building`], but keeps the phase or zone.
 pub fn full_building(typed: &str) -> String {
     part::split(typed).map_or_else(
@@ -203,7 +307,8 @@ pub fn building_on_roll(typed: &str, known: &[String]) -> String {
     let known: Vec<_> = known.iter().map(|name| (name, divided(name))).collect();
 
     let is_match = |candidate: &str| {
-        !candidate.is_empty() && (candidate.ends_with(&part) || part.ends_with(candidate))
+        !candidate.is_empty()
+            && (part.is_empty() || ends_in_zone(candidate, &part) || ends_in_zone(&part, candidate))
     };
     let mut same = known
         .iter()
@@ -213,6 +318,11 @@ pub fn building_on_roll(typed: &str, known: &[String]) -> String {
         _ if known.iter().any(|(_, (candidate, _))| is_match(candidate)) => typed.to_owned(),
         _ => number,
     }
+}
+
+/// `香樟苑二期` ends in `二期`, but `十二期` does not.
+fn ends_in_zone(text: &str, zone: &str) -> bool {
+    text.strip_suffix(zone).is_some_and(|front| !front.ends_with(place::is_numeral))
 }
 
 /// Whether a [`full_building`] query matches this building. The zone is ignored if only one of them

@@ -15,6 +15,7 @@ pub mod flat;
 #[cfg(feature = "service")]
 pub mod floor;
 pub mod fold;
+pub mod listed;
 #[cfg(feature = "service")]
 pub mod mention;
 pub mod name;

@@ -21,8 +21,7 @@ pub(crate) fn normalize_buildings(
     names: &[String],
 ) -> Result<Vec<String>> {
     let names: Vec<String> = names.iter().map(|name| address::full_building(name)).collect();
-    // Listing the buildings reads the whole roll, so skip it if no name includes a zone of the
-    // community.
+    // Only a name with a zone can be spelled differently on the roll.
     if names.iter().all(|name| address::part_of(name).is_none()) {
         return Ok(names);
     }

@@ -36,11 +36,8 @@ pub struct MaskedList {
     units: Vec<UnitRow>,
     /// Positions in `units`, sorted by address, then by voter.
     by_address: Vec<usize>,
-    /// The buildings whose name includes a part of the community, such as a zone or a construction
-    /// phase.
-    zoned_buildings: Vec<String>,
-    /// The name of the building, if all units are in the same building.
-    only_building: Option<String>,
+    /// The names of all buildings.
+    buildings: Vec<String>,
     /// The changes since the list was first published.
     corrections: Vec<Change>,
     /// The digest of the masked roll with these corrections.
@@ -80,13 +77,7 @@ impl MaskedList {
 
         let buildings: BTreeSet<&String> =
             units().map(|(_, unit)| &unit.address.building).collect();
-        let only_building =
-            buildings.first().filter(|_| buildings.len() == 1).map(|name| (*name).clone());
-        let zoned_buildings = buildings
-            .into_iter()
-            .filter(|name| address::part_of(name).is_some())
-            .cloned()
-            .collect();
+        let buildings = buildings.into_iter().cloned().collect();
 
         let voter_row = |voter: &MaskedVoter| VoterRow {
             number: voter.number,
@@ -111,33 +102,10 @@ impl MaskedList {
             voters,
             units,
             by_address,
-            zoned_buildings,
-            only_building,
+            buildings,
             corrections: Vec::new(),
             corrected_digest: None,
         }
-    }
-
-    /// Converts an address entered by a user to the spelling used in this list.
-    fn normalize_address(&self, unit: &UnitAddress) -> UnitAddress {
-        let single_building_forms = self
-            .only_building
-            .iter()
-            .flat_map(|building| address::addresses_in_only_building(unit, building));
-        address::exact_addresses(unit)
-            .into_iter()
-            .chain(single_building_forms)
-            .find(|address| !self.find_voter_numbers(address).is_empty())
-            .unwrap_or_else(|| {
-                let full_address = address::full_address(unit);
-                UnitAddress {
-                    building: address::building_on_roll(
-                        &full_address.building,
-                        &self.zoned_buildings,
-                    ),
-                    ..full_address
-                }
-            })
     }
 
     /// The totals of the whole roll.
@@ -167,7 +135,7 @@ impl MaskedList {
     /// Returns a page of voters with numbers greater than `after`. The optional `unit` filter
     /// accepts any spelling.
     pub fn page(&self, unit: Option<&UnitAddress>, after: u32, limit: usize) -> Vec<MaskedVoter> {
-        let Some(unit) = unit.map(|unit| self.normalize_address(unit)) else {
+        let Some(unit) = unit else {
             let first = self.voters.partition_point(|voter| voter.number <= after);
             return self
                 .voters
@@ -177,7 +145,10 @@ impl MaskedList {
                 .map(|voter| self.unpack_voter(voter))
                 .collect();
         };
-        self.find(&unit, after, limit)
+
+        let spellings = address::list_spellings(unit, &self.buildings);
+        let listed = spellings.iter().find(|unit| !self.find_voter_numbers(unit).is_empty());
+        listed.map(|unit| self.find(unit, after, limit)).unwrap_or_default()
     }
 
     /// Unpacks every voter, which is slow for a large list.

@@ -229,18 +229,14 @@ pub fn list_ended(
     Ok(ended)
 }
 
-/// Returns up to 500 units of the newest version that have one of these room numbers.
-pub fn list_by_rooms(
+/// Returns the building, stairwell and room of every unit of the newest version, in order.
+pub fn list_addresses(
     conn: &mut Connection,
     community: &CommunityId,
-    rooms: &[&str],
-) -> Result<Vec<UnitRow>> {
+) -> Result<Vec<(String, String, String)>> {
     let number = roll::latest_version_number(conn, community)?;
-    Ok(units!(community, number)
-        .filter(roll_units::room.eq_any(rooms))
-        .limit(500)
-        .select(UnitRow::as_select())
-        .load(conn)?)
+    let rows = units!(community, number).order(roll_units::place);
+    Ok(rows.select((roll_units::building, roll_units::stair, roll_units::room)).load(conn)?)
 }
 
 pub fn find_in_version(

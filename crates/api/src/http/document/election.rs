@@ -93,7 +93,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("imports_begin", &[STORAGE], &[
         "too_many_imports", "roll_file_empty", "roll_file_password", "roll_file_xls",
         "roll_file_other_workbook", "roll_file_unknown", "roll_file_too_large", "roll_file_damaged",
-        "roll_file_no_columns",
+        "roll_file_no_columns", "roll_file_masked",
     ]),
     ("imports_corrections", &[], &["import_ended"]),
     ("imports_causes", &[], &["import_ended"]),
@@ -102,7 +102,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ]),
     ("imports_accept", &[], &[
         "rows_wait", "import_ended", "roll_empty", "roll_moved", "roll_contradicts", "units_vanish",
-        "roll_in_use", "member_flat", "flat_outdated",
+        "roll_in_use", "member_flat", "flat_outdated", "flat_similar", "phase_unclear",
     ]),
     ("claims_submit", &[], &["claims_full", "owner_pass_ended"]),
     ("claims_attach", &[UPLOAD, STORAGE], &[

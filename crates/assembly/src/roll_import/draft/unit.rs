@@ -3,17 +3,15 @@
 use yepiao_election::roll::{UnitAddress, UnitUse};
 
 use super::Draft;
-use crate::roll_import::address::{is_room_number, read_building, read_flat};
+use crate::roll_import::address::{is_room_number, is_unreadable, read_building, read_flat};
 use crate::roll_import::cells::Cells;
 use crate::roll_import::code::{Repair, RowCode};
 use crate::roll_import::field::Field;
 use crate::roll_import::layout::Role;
 use crate::roll_import::section::Section;
-use crate::roll_import::sheet::{BROKEN, Kind};
+use crate::roll_import::sheet::Kind;
 use crate::roll_import::value::{date, part, place, width, word};
-
-/// The maximum length of a building, stairwell or room. Longer text is not an address.
-const MAX_PART_CHARS: usize = 40;
+use crate::spelling::address::{divide_room, divide_whole, fits};
 
 /// The previous row's values, used to fill in a missing building or stairwell.
 #[derive(Default, Clone)]
@@ -110,7 +108,7 @@ impl Draft {
         let UnitAddress { building, stair, room: number } = &self.address;
         if [&format!("{}{building}", self.part), stair, number]
             .into_iter()
-            .any(|part| part.chars().count() > MAX_PART_CHARS || part.contains(BROKEN))
+            .any(|part| is_unreadable(part))
         {
             self.address.room.clear();
         } else {
@@ -250,38 +248,21 @@ impl Draft {
         } else {
             (Field::Room, cells.text(Field::Room))
         };
-        if field == Field::Room
-            && let Some([stair, room]) = place::stair_and_room(&text)
-        {
-            if self.address.stair.is_empty() || self.address.stair == stair {
-                self.address.stair = stair;
-                self.address.room = room;
-                let to = self.address.to_string();
-                self.correct(field, &text, &to, Repair::AddressDivided);
-            } else {
-                // The two cells name different stairwells.
-                self.address.room.clear();
-            }
-            return;
-        }
-
-        let Some([building, stair, room]) =
-            place::address(&text).or_else(|| place::address(&part::split(&text)?.1))
-        else {
-            if field == Field::Address && !width::tight(&text).is_empty() {
-                // The address cannot be split, but still identifies a unit.
+        let divided = if field == Field::Room {
+            divide_room(&self.address, &text)
+        } else if let Some(found) = divide_whole(&text) {
+            fits(&self.address, &found).then_some(found)
+        } else {
+            // The address cannot be split, but still identifies a unit.
+            if !width::tight(&text).is_empty() {
                 self.address.room = place::room(&text);
             }
-            return;
+            None
         };
 
-        let fits = |current: &str, found: &str| current.is_empty() || current == found;
-        // In building 3, the room `2-501` means stairwell 2, not building 2.
-        let whole = field == Field::Address
-            || !stair.is_empty()
-            || text.contains(['栋', '幢', '楼', '座', '#']);
-        if whole && fits(&self.address.building, &building) && fits(&self.address.stair, &stair) {
-            self.address = UnitAddress { building, stair, room };
+        let Some(divided) = divided else { return };
+        self.address = divided;
+        if !self.address.room.is_empty() {
             let to = self.address.to_string();
             self.correct(field, &text, &to, Repair::AddressDivided);
         }

@@ -65,6 +65,14 @@ pub(super) fn describe_roll_file(fault: ImportRefusal) -> Description {
                 "No column headings were found. The file needs columns for flat, area and owner, as in the template"
             ]
         ).into(),
+        ImportRefusal::MaskedNames => (
+            422,
+            "roll_file_masked",
+            [
+                "这份文件里的姓名不全（如“王**”），不能导入。从业票导出的表格只供查看，请导入写着全名的原文件；只改几户的，请在「名册」里点那一户，再点「更正」",
+                "The names in this file are masked (王**), so it cannot be imported. Lists exported from Yepiao are only for reading. Import the original file with the full names, or correct single flats on the roll"
+            ]
+        ).into(),
     }
 }
 

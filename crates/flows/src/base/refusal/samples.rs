@@ -48,7 +48,7 @@ samples! { ImportRefusal:
     Self::OtherWorkbook,
     Self::Unknown,
     Self::TooLarge(Bound::File),
-    Self::Damaged, Self::NoColumns
+    Self::Damaged, Self::NoColumns, Self::MaskedNames
 }
 samples! { CourseRefusal:
     Self::WrongRole,

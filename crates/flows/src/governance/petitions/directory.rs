@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::spelling::address;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::roll::UnitAddress;
 use yepiao_store::governance::petition::{self, PhonesRow};
 use yepiao_store::ids::{CommunityId, NamedListId, OwnerId, RollId};
 use zeroize::Zeroizing;
@@ -190,7 +189,7 @@ impl PhoneDirectory {
         community: &CommunityId,
         identity: &ClaimedIdentity,
     ) -> Result<Option<OwnerContact>> {
-        for address in self.list_spellings(&identity.unit) {
+        for address in address::list_spellings(&identity.unit, &self.stored.buildings) {
             if let Some(unit) = rolls::find_unit(ctx, community, &self.stored.roll_id, &address)? {
                 return identity.find_in_unit(
                     ctx,
@@ -202,18 +201,5 @@ impl PhoneDirectory {
             }
         }
         Ok(None)
-    }
-
-    fn list_spellings(&self, unit: &UnitAddress) -> Vec<UnitAddress> {
-        let mut addresses = address::exact_addresses(unit);
-        if let [building] = self.stored.buildings.as_slice() {
-            addresses.extend(address::addresses_in_only_building(unit, building));
-        }
-        let wanted_address = address::full_address(unit);
-        addresses.push(UnitAddress {
-            building: address::building_on_roll(&wanted_address.building, &self.stored.buildings),
-            ..wanted_address
-        });
-        addresses
     }
 }

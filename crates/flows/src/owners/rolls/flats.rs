@@ -1,12 +1,14 @@
-//! Lists the addresses on the newest roll for the owner's flat picker. Addresses are public
-//! knowledge, and nothing is decrypted.
+//! Lists the addresses on the newest roll for imports and the owner's flat picker. Addresses are
+//! public knowledge, and nothing is decrypted.
 
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::CommunityId;
+use yepiao_store::accounts::community;
+use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_store::owners::roll_unit;
 
 use crate::accounts::buildings::list_building_names;
 use crate::owners::pass;
+use crate::owners::rolls::spelling::resolve_address;
 use crate::{Context, Result};
 
 /// Maximum number of flats listed per building. It is only reached in cases such as a roll without
@@ -50,4 +52,22 @@ pub fn list_flats(
         .into_iter()
         .map(|(stair, room)| UnitAddress { building: building.to_owned(), stair, room })
         .collect())
+}
+
+pub(super) fn list_all(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<UnitAddress>> {
+    let addresses = roll_unit::list_addresses(ctx.conn, community)?.into_iter();
+    Ok(addresses.map(|(building, stair, room)| UnitAddress { building, stair, room }).collect())
+}
+
+/// Returns the id of a flat's current content, or `None` if the flat is not on the roll. Nobody
+/// else can change the roll until the transaction ends.
+pub fn lock_flat(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    typed: &UnitAddress,
+) -> Result<Option<UnitId>> {
+    community::lock(ctx.conn, community)?;
+
+    let address = resolve_address(ctx, community, typed)?;
+    Ok(roll_unit::by_sort_key(ctx.conn, community, &address.sort_key())?.map(|row| row.id))
 }

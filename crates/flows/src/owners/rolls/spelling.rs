@@ -1,83 +1,239 @@
-//! Finds out how the roll spells an address that a user entered.
+//! Finds the flat on the roll that an address means. The rules are in
+//! [`yepiao_assembly::spelling`].
+//!
+//! A lookup may guess, because a name or a document is checked afterwards. A write may not: it
+//! changes a flat only if the address is certain, and adds one only if no listed flat is similar.
 
-use std::collections::BTreeSet;
+use std::collections::{HashMap, HashSet};
 
-use yepiao_assembly::spelling::address;
+use yepiao_assembly::english::english_flat;
+use yepiao_assembly::roll_import::{Preview, is_implausible_address};
+use yepiao_assembly::spelling::address::{self, Site};
+use yepiao_assembly::spelling::listed;
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::accounts::community;
 use yepiao_store::ids::CommunityId;
-use yepiao_store::owners::roll_unit;
+use yepiao_store::owners::roll_unit::{self, UnitRow};
 
-use crate::accounts::buildings::{list_building_names, normalize_buildings};
-use crate::{Context, Result};
-
-/// Whether the building names on the roll refer to more than one zone of the community.
-pub(super) fn has_multiple_zones(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
-    let zones: BTreeSet<String> = list_building_names(ctx, community)?
-        .iter()
-        .filter_map(|name| address::part_of(name))
-        .collect();
-    Ok(zones.len() > 1)
-}
+use crate::accounts::buildings::list_building_names;
+use crate::base::fields;
+use crate::owners::rolls::content::Unit;
+use crate::owners::rolls::create::MAX_LISTED_UNITS;
+use crate::owners::rolls::flats::list_flats;
+use crate::owners::rolls::version::Version;
+use crate::{Context, Error, InvalidField, Refusal, Result};
 
 /// Normalizes an address to the spelling of the newest roll version, even if the unit does not
 /// exist there.
 pub fn normalize_address(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    unit: &UnitAddress,
+    typed: &UnitAddress,
 ) -> Result<UnitAddress> {
-    if let Some(address) = first_existing_address(ctx, community, address::exact_addresses(unit))? {
-        return Ok(address);
+    if is_listed(ctx, community, typed)? {
+        return Ok(typed.clone());
     }
 
-    if let [building] = list_building_names(ctx, community)?.as_slice()
-        && let Some(address) = first_existing_address(
-            ctx,
-            community,
-            address::addresses_in_only_building(unit, building),
-        )?
-    {
-        return Ok(address);
-    }
-
-    let mut full = address::full_address(unit);
-    full.building = normalize_buildings(ctx, community, &[full.building])?.concat();
-    Ok(full)
+    let spellings = address::list_spellings(typed, &list_building_names(ctx, community)?);
+    let found = find_first_listed(ctx, community, &spellings)?;
+    Ok(found.or(spellings.last()).unwrap_or(typed).clone())
 }
 
-/// Finds the roll's spelling of an address. A removed flat keeps its own address if it once stood
-/// beside a similar one. Otherwise, deleting `0101` twice would also delete `101`.
+/// Returns the address under which a flat is read, saved or removed.
 pub(super) fn resolve_address(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     typed: &UnitAddress,
 ) -> Result<UnitAddress> {
-    let address = normalize_address(ctx, community, typed)?;
-    if address == *typed {
-        return Ok(address);
+    if is_listed(ctx, community, typed)? {
+        return Ok(typed.clone());
     }
 
-    let key = address.sort_key();
-    for row in roll_unit::list_by_places(ctx.conn, community, &[typed.sort_key()])? {
-        let last_version = row.until.map_or(row.since, |until| until.saturating_sub(1));
-        if roll_unit::find_in_version(ctx.conn, community, last_version, &key)?.is_some() {
-            return Ok(typed.clone());
+    let name = load_community_name(ctx, community)?;
+    let buildings = list_building_names(ctx, community)?;
+    let site = Site { name: &name, buildings: &buildings };
+
+    let spellings = address::list_spellings(typed, &buildings);
+    let address = match find_first_listed(ctx, community, &spellings)? {
+        Some(found) if site.is_certain(typed, found) => found.clone(),
+        _ => {
+            let mut flat = site.read_flat(typed);
+            let neighbours = list_flats(ctx, community, &flat.building)?;
+            listed::respell(std::slice::from_mut(&mut flat), &neighbours);
+            flat
         }
-    }
-    Ok(address)
+    };
+
+    // A removed flat keeps its own address, unless it is back in another spelling. Otherwise,
+    // deleting `0101` twice would also delete the `101` that stood beside it.
+    let history = roll_unit::list_by_places(ctx.conn, community, &[typed.sort_key()])?;
+    let keeps_address = !history.is_empty()
+        && (!is_listed(ctx, community, &address)? || stood_beside(ctx, &history, &address)?);
+    Ok(if keeps_address { typed.clone() } else { address })
 }
 
-/// Returns the first of these addresses that exists in the newest version of the roll.
-fn first_existing_address(
+fn stood_beside(ctx: &mut Context<'_>, history: &[UnitRow], other: &UnitAddress) -> Result<bool> {
+    let key = other.sort_key();
+    for row in history {
+        let last_version = row.until.map_or(row.since, |until| until.saturating_sub(1));
+        if roll_unit::find_in_version(ctx.conn, &row.community_id, last_version, &key)?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Refuses a new flat whose address an import would hold for review, or that may already be listed.
+pub(super) fn check_new_flat(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    addresses: Vec<UnitAddress>,
-) -> Result<Option<UnitAddress>> {
+    flat: &UnitAddress,
+) -> Result<()> {
+    if is_implausible_address(flat) {
+        let messages = [
+            "这不像房号，请核对。房号确实是这样的，请用导入添加，并确认这一行",
+            "This does not look like a flat's address. If it is right, add the flat with an import, and confirm its row",
+        ];
+        return Err(fields::invalid_field("room", "unit_missing", messages));
+    }
+    check_no_similar_flat(ctx, community, flat)
+}
+
+/// Refuses a new flat that the roll may list with or without a stairwell or phase.
+pub(crate) fn check_no_similar_flat(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    flat: &UnitAddress,
+) -> Result<()> {
+    let buildings = list_building_names(ctx, community)?;
+    let spellings = address::list_spellings(flat, &buildings);
+    if let Some(found) = find_first_listed(ctx, community, &spellings)? {
+        return refuse_similar([(flat, found)].into_iter());
+    }
+
+    // A building without a phase may be that of any phase.
+    let on_roll = address::building_on_roll(&flat.building, &buildings);
+    let is_open = !buildings.contains(&on_roll) && address::part_of(&flat.building).is_none();
+    let may_be_meant =
+        |name: &&String| **name == on_roll || (is_open && strip_zone(name) == flat.building);
+
+    let mut similar = Vec::new();
+    for building in buildings.iter().filter(may_be_meant) {
+        similar.extend(list_flats(ctx, community, building)?);
+    }
+    similar.retain(|other| listed::may_be_same_door(flat, other));
+    refuse_similar(similar.iter().map(|other| (flat, other)))
+}
+
+/// Refuses an import that would list a kept flat twice, or overwrite the flats of another phase.
+pub(super) fn check_import(
+    ctx: &mut Context<'_>,
+    base: &Version,
+    units: &[Unit],
+    preview: &Preview,
+    keeps_other_units: bool,
+) -> Result<()> {
+    let name = load_community_name(ctx, &base.community_id)?;
+    let has_unknown_zone =
+        preview.omitted_zone.as_ref().is_some_and(|zone| !address::names_community(zone, &name));
+    if !has_unknown_zone && !keeps_other_units {
+        return Ok(());
+    }
+
+    let mut new_units: HashMap<&UnitAddress, &Unit> =
+        units.iter().map(|unit| (&unit.address, unit)).collect();
+    let mut kept = Vec::new();
+    let mut owners_stay = Vec::new();
+    Unit::for_each_in_version(ctx, &base.community_id, base.number, |_, stored| {
+        match new_units.remove(&stored.address) {
+            Some(unit) => owners_stay.push(share_an_owner(unit, &stored)),
+            None if keeps_other_units => kept.push(stored),
+            None => {}
+        }
+    })?;
+
+    // The roll does not record the zone that an earlier file named, so only the owners can tell.
+    let sold = owners_stay.iter().filter(|stays| !**stays).count();
+    if has_unknown_zone && sold.saturating_mul(2) > owners_stay.len() {
+        return Err(Refusal::PhaseUnclear.into());
+    }
+
+    let new_addresses: HashSet<&UnitAddress> = new_units.into_keys().collect();
+    let added = units.iter().filter(|unit| new_addresses.contains(&unit.address));
+    check_none_is_kept_twice(added, &kept)
+}
+
+fn check_none_is_kept_twice<'u>(
+    added: impl Iterator<Item = &'u Unit>,
+    kept: &[Unit],
+) -> Result<()> {
+    let to_key = |Unit { address, .. }: &Unit| {
+        (strip_zone(&address.building), address.room.trim_start_matches('0').to_owned())
+    };
+    let mut by_number: HashMap<_, Vec<&Unit>> = HashMap::new();
+    for unit in kept {
+        by_number.entry(to_key(unit)).or_default().push(unit);
+    }
+
+    // A file may well add a phase whose flats are numbered like those of the first one.
+    let is_similar = |new: &Unit, old: &Unit| {
+        let buildings = [&new.address.building, &old.address.building];
+        let lacks_zone = || buildings.iter().any(|name| address::part_of(name).is_none());
+
+        listed::may_be_same_door(&new.address, &old.address)
+            && (new.address.building == old.address.building
+                || (share_an_owner(new, old) && lacks_zone()))
+    };
+
+    refuse_similar(added.filter_map(|new| {
+        let old = by_number.get(&to_key(new))?.iter().find(|old| is_similar(new, old))?;
+        Some((&new.address, &old.address))
+    }))
+}
+
+fn share_an_owner(one: &Unit, other: &Unit) -> bool {
+    let others = &other.content.owners;
+    one.content.owners.iter().any(|owner| others.iter().any(|other| other.name == owner.name))
+}
+
+/// `二期3栋` → `3`.
+fn strip_zone(building: &str) -> String {
+    address::building_on_roll(building, &[])
+}
+
+/// Fails unless there are no pairs of a new and a listed address.
+fn refuse_similar<'n, 'l>(
+    pairs: impl Iterator<Item = (&'n UnitAddress, &'l UnitAddress)>,
+) -> Result<()> {
+    let to_invalid_field = |(new, listed): (&UnitAddress, &UnitAddress)| InvalidField {
+        pointer: String::new(),
+        code: Refusal::FlatSimilar.describe().code,
+        messages: [
+            format!("{new}：名册上有 {listed}"),
+            format!("{}: the roll has {}", english_flat(new), english_flat(listed)),
+        ],
+    };
+    let fields: Vec<_> = pairs.take(MAX_LISTED_UNITS).map(to_invalid_field).collect();
+
+    if fields.is_empty() { Ok(()) } else { Err(Refusal::FlatSimilar.with_fields(fields)) }
+}
+
+fn load_community_name(ctx: &mut Context<'_>, community: &CommunityId) -> Result<String> {
+    Ok(community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?.name)
+}
+
+fn is_listed(ctx: &mut Context<'_>, community: &CommunityId, flat: &UnitAddress) -> Result<bool> {
+    Ok(roll_unit::by_sort_key(ctx.conn, community, &flat.sort_key())?.is_some())
+}
+
+fn find_first_listed<'a>(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    addresses: &'a [UnitAddress],
+) -> Result<Option<&'a UnitAddress>> {
     let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
     let known = roll_unit::existing_sort_keys(ctx.conn, community, &sort_keys)?;
-    Ok(addresses
-        .into_iter()
-        .zip(sort_keys)
-        .find(|(_, key)| known.contains(key))
-        .map(|(address, _)| address))
+
+    let found = addresses.iter().zip(sort_keys).find(|(_, key)| known.contains(key));
+    Ok(found.map(|(address, _)| address))
 }

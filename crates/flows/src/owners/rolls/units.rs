@@ -73,21 +73,7 @@ pub(crate) fn find_by_address(
     let raw_address =
         UnitAddress { building: String::new(), stair: String::new(), room: text.to_owned() };
     let address = super::normalize_address(ctx, access.community(), &raw_address)?;
-    let mut row = roll_unit::by_sort_key(ctx.conn, access.community(), &address.sort_key())?;
-    if row.is_none() {
-        // Building and room names can contain `-`, so try the text after each `-` as the room name.
-        let rooms: Vec<&str> = text
-            .match_indices('-')
-            .filter_map(|(index, _)| text.get(index.saturating_add(1)..))
-            .collect();
-        let matches_text = |row: &UnitRow| {
-            let parts = [row.building.as_str(), &row.stair, &row.room];
-            parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("-") == text
-        };
-        row = roll_unit::list_by_rooms(ctx.conn, access.community(), &rooms)?
-            .into_iter()
-            .find(matches_text);
-    }
+    let row = roll_unit::by_sort_key(ctx.conn, access.community(), &address.sort_key())?;
 
     let row = row.filter(|row| {
         visible_buildings(access).is_none_or(|visible| visible.contains(&row.building))

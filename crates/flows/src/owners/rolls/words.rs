@@ -69,5 +69,5 @@ pub(super) fn load_import_hints(
         .filter(|row| row.import_id != *import)
         .map(parse_row)
         .collect::<Result<_>>()?;
-    Ok(Estate { words, has_parts: super::spelling::has_multiple_zones(ctx, access.community())? })
+    Ok(Estate { words, flats: super::flats::list_all(ctx, access.community())? })
 }
