@@ -186,6 +186,7 @@ fn build_unit_content(
         if current.is_some() {
             return Err(field_error("becomes", FieldError::Taken).into());
         }
+        rolls::check_no_similar_flat(ctx, community, unit)?;
         if !(1..=MAX_AREA).contains(area) {
             return Err(field_error("unit/area_centi_m2", FieldError::Unknown).into());
         }

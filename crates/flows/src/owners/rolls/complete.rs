@@ -163,6 +163,9 @@ pub fn prepare_import(
     let preview = &checked.preview;
     let mut phones = collect_phones(ctx, community, &preview.taken);
     let mut units = Unit::from_preview(ctx.vault, community, preview);
+    if let Some(previous) = &previous {
+        super::spelling::check_import(ctx, previous, &units, preview, options.keep_other_units)?;
+    }
     if let Some(previous) = previous.as_ref().filter(|_| options.keep_other_units) {
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }

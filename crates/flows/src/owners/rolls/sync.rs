@@ -17,7 +17,7 @@ use crate::owners::rolls::amend::{Amendment, UnitChange, amend};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::owners::rolls::correct::{self, CorrectedOwner, Correction};
-use crate::owners::rolls::spelling::resolve_address;
+use crate::owners::rolls::spelling::{self, resolve_address};
 use crate::owners::rolls::succession::normalized_name;
 use crate::owners::rolls::units::{self, UnitSummary};
 use crate::owners::rolls::version::{latest, lock_latest_version};
@@ -94,6 +94,9 @@ pub fn put(
 
     let address = resolve_address(ctx, community, address)?;
     let is_new = find_content(ctx, community, &address)?.is_none();
+    if is_new {
+        spelling::check_new_flat(ctx, community, &address)?;
+    }
     apply(ctx, access, |ctx| plan_put(ctx, community, &address, flat))?;
 
     let saved = get(ctx, access, &address)?;

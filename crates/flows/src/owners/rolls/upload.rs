@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 use yepiao_assembly::roll_import::{
-    self, Book, Field, ImportRefusal, Mapping, describe_missing_columns, recognise,
+    self, Book, Field, ImportRefusal, Layout, Mapping, describe_missing_columns, recognise,
 };
 use yepiao_crypto::hash::Digest;
 use yepiao_store::TimeDelta;
@@ -39,7 +39,8 @@ enum Source {
 pub fn read(bytes: &[u8]) -> Result<File> {
     let mut workbook = roll_import::read(bytes).map_err(Refusal::RollFile)?;
     workbook.accept_without_ids();
-    check_columns(&workbook)?;
+    let layouts = check_columns(&workbook)?;
+    roll_import::check_names_are_unmasked(&workbook, &layouts).map_err(Refusal::RollFile)?;
     Ok(File { digest: Digest::of(bytes), workbook, source: Source::Spreadsheet })
 }
 
@@ -51,20 +52,16 @@ pub fn from_rows(bytes: &[u8], rows: &[Vec<(Field, String)>]) -> Result<File> {
     Ok(File { digest: Digest::of(bytes), workbook, source: Source::Rows })
 }
 
-fn check_columns(workbook: &Book) -> Result<()> {
-    if let Err(refusal) = recognise(workbook, &Mapping::default()) {
-        return Err(
-            match describe_missing_columns(workbook).filter(|_| refusal == ImportRefusal::NoColumns)
-            {
-                Some(messages) => Error::Explained(
-                    Refusal::RollFile(refusal),
-                    Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
-                ),
-                None => Refusal::RollFile(refusal).into(),
-            },
-        );
-    }
-    Ok(())
+fn check_columns(workbook: &Book) -> Result<Vec<Layout>> {
+    recognise(workbook, &Mapping::default()).map_err(|refusal| {
+        match describe_missing_columns(workbook).filter(|_| refusal == ImportRefusal::NoColumns) {
+            Some(messages) => Error::Explained(
+                Refusal::RollFile(refusal),
+                Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
+            ),
+            None => Refusal::RollFile(refusal).into(),
+        }
+    })
 }
 
 /// Starts an import, using the column mapping saved from the community's earlier files.
