@@ -3,6 +3,9 @@
 use std::str;
 
 use actix_web::http::header::{self, HeaderMap, HeaderName};
+use yepiao_flows::Refusal;
+
+use crate::http::problem::Code;
 
 /// Apache and Caddy append one of these to the ETag of a response that they compress.
 const COMPRESSION_SUFFIXES: [&str; 3] = ["-gzip", "-br", "-zstd"];
@@ -40,11 +43,55 @@ pub(crate) fn original_etag(etag: &str) -> Option<&str> {
 
 /// Whether `If-None-Match` says that the client already has the response with this ETag.
 pub(crate) fn is_cached(headers: &HeaderMap, etag: &str) -> bool {
-    let current = original_etag(etag);
+    EtagList::read(headers, header::IF_NONE_MATCH)
+        .is_some_and(|list| list.matches(original_etag(etag)))
+}
 
-    list_items(headers, header::IF_NONE_MATCH, b',')
-        .filter_map(original_etag)
-        .any(|cached| Some(cached) == current)
+/// The items of `If-Match` or `If-None-Match`.
+struct EtagList(Vec<String>);
+
+impl EtagList {
+    fn read(headers: &HeaderMap, name: HeaderName) -> Option<Self> {
+        let items: Vec<String> = list_items(headers, name, b',').map(str::to_owned).collect();
+        (!items.is_empty()).then_some(Self(items))
+    }
+
+    fn matches(&self, current: Option<&str>) -> bool {
+        current.is_some() && self.0.iter().any(|item| item == "*" || original_etag(item) == current)
+    }
+}
+
+/// The optional conditions of a request (RFC 9110, 13.1). Each check takes the text between the
+/// quotes of the resource's ETag, or `None` if the resource does not exist.
+pub struct Conditions {
+    if_match: Option<EtagList>,
+    if_none_match: Option<EtagList>,
+}
+
+impl Conditions {
+    pub(crate) fn read(headers: &HeaderMap) -> Self {
+        Self {
+            if_match: EtagList::read(headers, header::IF_MATCH),
+            if_none_match: EtagList::read(headers, header::IF_NONE_MATCH),
+        }
+    }
+
+    pub const fn is_empty(&self) -> bool {
+        self.if_match.is_none() && self.if_none_match.is_none()
+    }
+
+    /// Checks only `If-Match`, because a read that fails `If-None-Match` gets 304.
+    pub fn check_read(&self, current: Option<&str>) -> Result<(), Code> {
+        let holds = self.if_match.as_ref().is_none_or(|list| list.matches(current));
+        if holds { Ok(()) } else { Err(Code::Refused(Refusal::Stale)) }
+    }
+
+    pub fn check_write(&self, current: Option<&str>) -> Result<(), Code> {
+        self.check_read(current)?;
+
+        let exists = self.if_none_match.as_ref().is_some_and(|list| list.matches(current));
+        if exists { Err(Code::AlreadyExists) } else { Ok(()) }
+    }
 }
 
 #[cfg(test)]

@@ -10,6 +10,7 @@ use actix_web::dev::{ServiceRequest, ServiceResponse};
 use actix_web::http::header::{CACHE_CONTROL, HeaderName, HeaderValue, VARY, X_FORWARDED_FOR};
 use actix_web::middleware::Next;
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse, ResponseError as _, web};
+use percent_encoding::percent_decode_str;
 
 use crate::http::headers::list_items;
 use crate::http::problem::{Code, Problem, add_security_headers};
@@ -60,13 +61,7 @@ pub(crate) async fn middleware(
 
     let allowed = client_address(request.request(), service.proxy_count())
         .is_none_or(|address| service.limits().allow_address(address));
-    // No valid id contains a null character, and PostgreSQL does not accept one.
-    let has_nul = request.path().contains("%00") || request.query_string().contains("%00");
-    let error_code = match (allowed, has_nul) {
-        (false, _) => Some(Code::TooMany),
-        (true, true) => Some(Code::NotFound),
-        (true, false) => None,
-    };
+    let error_code = if allowed { find_url_error(request.request()) } else { Some(Code::TooMany) };
     let is_admitted = service
         .guide()
         .is_none_or(|guide| guide.admits(&Source::of(request.request()), &method, request.path()));
@@ -132,6 +127,20 @@ pub(crate) async fn middleware(
         headers.insert(HeaderName::from_static("yepiao-tour"), value);
     }
     Ok(response)
+}
+
+fn find_url_error(request: &HttpRequest) -> Option<Code> {
+    let parts = [request.path(), request.query_string()];
+
+    // No valid id contains a null character, and PostgreSQL does not accept one.
+    if parts.iter().any(|part| part.contains("%00")) {
+        return Some(Code::NotFound);
+    }
+
+    // Actix decodes lossily, so 东楼 and 西楼 in GBK would be the same building. A page still opens,
+    // because a link that was copied from a message may end in such text.
+    let is_utf8 = parts.iter().all(|part| percent_decode_str(part).decode_utf8().is_ok());
+    (!is_utf8 && request.path().starts_with("/api/")).then_some(Code::BadEncoding)
 }
 
 /// Answers a request that the tour does not admit. Pages get plain text, which a person can read.

@@ -59,6 +59,14 @@ refusals! {
                 "The request is malformed. Reload the page, or check your request against the API documentation"
             ]
         ),
+        BadEncoding => (
+            400,
+            "bad_request",
+            [
+                "网址里的文字要按 UTF-8 做百分号编码，不能用 GBK",
+                "Text in the URL must be percent-encoded as UTF-8, not GBK"
+            ]
+        ),
         BadBody => (
             400,
             "bad_body",
@@ -129,6 +137,15 @@ refusals! {
             [
                 "If-Match 要原样填写读取时得到的 ETag，包括引号；不支持 * 和多个 ETag",
                 "If-Match must be the exact ETag that you last read, including its quotes. The wildcard * and lists are not supported"
+            ]
+        ),
+        /// A write's `If-None-Match` names the resource as it is.
+        AlreadyExists => (
+            412,
+            "stale",
+            [
+                "这个内容已经存在；要修改，请去掉 If-None-Match",
+                "This already exists. To change it, omit If-None-Match"
             ]
         ),
         NoRefreshHeader => (

@@ -1,5 +1,6 @@
 //! Builds replies. They do not use HTTP types, so they can be stored and sent again.
 
+use std::fmt::Display;
 use std::io;
 
 use actix_web::body::BoxBody;
@@ -60,7 +61,7 @@ pub fn with_header(mut reply: Reply, name: &str, value: String) -> Reply {
 }
 
 /// Adds the object's version as ETag.
-pub fn with_version(reply: Reply, version: i64) -> Reply {
+pub fn with_version(reply: Reply, version: impl Display) -> Reply {
     with_header(reply, "ETag", format!("\"{version}\""))
 }
 

@@ -151,7 +151,9 @@ pub(super) fn routes() -> Vec<Route> {
                 "{place}: who may use it?"
             );
             let parameters = operation["parameters"].as_array().cloned().unwrap_or_default();
-            let versioned = parameters.iter().any(|parameter| parameter["name"] == "If-Match");
+            let versioned = parameters
+                .iter()
+                .any(|parameter| parameter["name"] == "If-Match" && parameter["required"] == true);
             let takes_file =
                 !operation["requestBody"]["content"]["application/octet-stream"].is_null();
             Route {

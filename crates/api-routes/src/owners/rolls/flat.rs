@@ -3,15 +3,18 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
+use yepiao_api::http::call::Conditions;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, Body, CommunityPath, FlatPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall,
     add_routes,
 };
 use yepiao_election::roll::{AreaBasis, UnitUse};
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::program_tokens::Scope;
+use yepiao_flows::owners::rolls::flats::lock_flat;
 use yepiao_flows::owners::rolls::sync::{self, SavedFlat, SyncedFlat, SyncedOwner};
+use yepiao_flows::{CommunityAccess, Context, Permission};
+use yepiao_store::ids::UnitId;
 use zeroize::Zeroizing;
 
 use crate::owners::rolls::units::RollUnit;
@@ -93,6 +96,20 @@ impl From<FlatContent> for SyncedFlat {
     }
 }
 
+/// Returns the flat's id, which is its ETag, and keeps it current until the transaction ends. A
+/// request without conditions needs neither.
+fn lock_if_conditional(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    path: &FlatPath,
+    conditions: &Conditions,
+) -> yepiao_flows::Result<Option<UnitId>> {
+    if conditions.is_empty() {
+        return Ok(None);
+    }
+    lock_flat(ctx, access.community(), &path.to_address())
+}
+
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         show_flat: Access::community(Permission::SeeUnits).read_only().open_to(Scope::Roll),
@@ -110,12 +127,16 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
     tag = "units",
     params(CommunityPath, FlatPath),
-    responses((status = 200, description = "The flat", body = RollUnit))
+    responses((status = 200, description = "The flat", body = RollUnit, headers(("ETag" = String))))
 )]
 fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
+    let conditions = call.conditions();
     call.query(move |ctx, access| {
         let flat = sync::get(ctx, access, &path.to_address())?;
-        reply::json(200, &RollUnit::from(flat))
+        let id = flat.id.clone();
+        conditions.check_read(Some(id.as_str()))?;
+
+        Ok(reply::with_version(reply::json(200, &RollUnit::from(flat))?, id))
     })
 }
 
@@ -126,6 +147,9 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
 /// change reads the whole roll, so use an import for many changes and for the first roll
 /// (`no_roll`).
 ///
+/// A new flat gets 409 `flat_similar` if the roll lists its number with a stairwell or phase that
+/// only one of the two addresses has. The error names the listed flat.
+///
 /// You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
 /// registration or, with an API token, before a change by staff. A token that is limited to `roll`
 /// cannot change any flat during a poll (`roll_in_use`), or a committee member's flat
@@ -134,27 +158,45 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
     put,
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
     tag = "units",
-    params(CommunityPath, FlatPath),
+    params(
+        CommunityPath,
+        FlatPath,
+        ("If-Match" = Option<String>, Header, nullable = false, description = "The flat's ETag, or `*` for a flat that must exist"),
+        ("If-None-Match" = Option<String>, Header, nullable = false, description = "`*` for a flat that must be new")
+    ),
     request_body = FlatContent,
     responses(
-        (status = 200, description = "The flat", body = StoredFlat),
-        (status = 201, description = "A new flat", body = StoredFlat, headers(("Location" = String)))
+        (status = 200, description = "The flat", body = StoredFlat, headers(("ETag" = String))),
+        (
+            status = 201,
+            description = "A new flat",
+            body = StoredFlat,
+            headers(("Location" = String), ("ETag" = String))
+        )
     )
 )]
 fn put_flat(call: StaffCall, path: PathParams<FlatPath>, body: Body<FlatContent>) -> PendingAnswer {
+    let conditions = call.conditions();
     call.write(body.raw_bytes(), move |ctx, access| {
+        let current = lock_if_conditional(ctx, access, &path, &conditions)?;
+        conditions.check_write(current.as_ref().map(UnitId::as_str))?;
+
         let given = SyncedFlat::from(body.read()?);
         let unreadable = given.list_unreadable();
 
-        match sync::put(ctx, access, &path.to_address(), &given)? {
-            SavedFlat::Existing(flat) => {
-                reply::json(200, &StoredFlat { flat: flat.into(), unreadable })
-            }
-            SavedFlat::Created(flat) => {
-                let stored = StoredFlat { flat: flat.into(), unreadable };
-                Ok(reply::with_header(reply::json(201, &stored)?, "Location", stored.flat.link))
-            }
-        }
+        let (status, flat) = match sync::put(ctx, access, &path.to_address(), &given)? {
+            SavedFlat::Existing(flat) => (200, flat),
+            SavedFlat::Created(flat) => (201, flat),
+        };
+
+        let id = flat.id.clone();
+        let stored = StoredFlat { flat: flat.into(), unreadable };
+        let saved = reply::with_version(reply::json(status, &stored)?, id);
+        Ok(if status == 201 {
+            reply::with_header(saved, "Location", stored.flat.link)
+        } else {
+            saved
+        })
     })
 }
 
@@ -168,11 +210,21 @@ fn put_flat(call: StaffCall, path: PathParams<FlatPath>, body: Body<FlatContent>
     delete,
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
     tag = "units",
-    params(CommunityPath, FlatPath),
+    params(
+        CommunityPath,
+        FlatPath,
+        ("If-Match" = Option<String>, Header, nullable = false, description = "The flat's ETag")
+    ),
     responses((status = 204, description = "Removed"))
 )]
 fn delete_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
+    let conditions = call.conditions();
     call.write(NO_BODY, move |ctx, access| {
+        // A missing flat gives 404 or 204, whatever the conditions (RFC 9110, 13.1.1 and 13.2.1).
+        if let Some(current) = lock_if_conditional(ctx, access, &path, &conditions)? {
+            conditions.check_write(Some(current.as_str()))?;
+        }
+
         sync::delete(ctx, access, &path.to_address())?;
         Ok(reply::no_content())
     })

@@ -33,6 +33,7 @@ use zeroize::Zeroizing;
 pub use self::staff::StaffCall;
 use crate::Result;
 use crate::background::ballot_queue::BallotQueue;
+pub use crate::http::headers::Conditions;
 use crate::http::headers::{cookies, is_cached, original_etag};
 use crate::http::limits::MAX_IDEMPOTENCY_KEY_LEN;
 use crate::http::middleware;
@@ -164,6 +165,11 @@ impl Call {
 
         let value = single_header(headers, header::IF_MATCH.as_str()).unwrap_or("");
         original_etag(value).and_then(|number| number.parse().ok()).ok_or(Code::BadVersion)
+    }
+
+    /// The request's conditions, for a route on which they are optional.
+    pub fn conditions(&self) -> Conditions {
+        Conditions::read(self.request.headers())
     }
 
     /// Whether the caller already has the response with this ETag.

@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use utoipa::openapi::header::HeaderBuilder;
 use utoipa::openapi::path::{Operation, ParameterIn};
 use utoipa::openapi::security::SecurityRequirement;
-use utoipa::openapi::{Components, ContentBuilder, Ref, RefOr, Response, ResponseBuilder};
+use utoipa::openapi::{
+    Components, ContentBuilder, Ref, RefOr, Required, Response, ResponseBuilder,
+};
 
 use super::examples::Examples;
 use super::{election, find_parameter, operation_id, parameters};
@@ -63,7 +65,7 @@ const COMMON_ERRORS: [CommonError; 10] = [
         status: 412,
         name: "PreconditionFailed",
         description: "`If-Match` is not the resource's current ETag (`stale`).",
-        applies_to: is_versioned,
+        applies_to: |operation| find_parameter(operation, "If-Match").is_some(),
     },
     CommonError {
         status: 413,
@@ -89,7 +91,7 @@ const COMMON_ERRORS: [CommonError; 10] = [
         status: 428,
         name: "PreconditionRequired",
         description: "`If-Match` is missing (`version_required`).",
-        applies_to: is_versioned,
+        applies_to: requires_version,
     },
     CommonError {
         status: 429,
@@ -109,8 +111,8 @@ fn takes_input(operation: &Operation) -> bool {
         || find_parameter(operation, "Idempotency-Key").is_some()
 }
 
-fn is_versioned(operation: &Operation) -> bool {
-    find_parameter(operation, "If-Match").is_some()
+fn requires_version(operation: &Operation) -> bool {
+    find_parameter(operation, "If-Match").is_some_and(|header| header.required == Required::True)
 }
 
 fn problem_response(description: &str, example: Option<serde_json::Value>) -> RefOr<Response> {
