@@ -1,5 +1,6 @@
 //! Tests of the owner roll, owner registration and SMS.
 
+mod addresses;
 mod claims;
 mod decisions;
 mod flat_sync;
