@@ -1,5 +1,6 @@
 //! Tests of the owner roll, owner registration and SMS.
 
+mod addresses;
 mod amendments;
 mod claims;
 mod decisions;

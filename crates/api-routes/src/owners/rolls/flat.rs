@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
+use yepiao_api::http::call::Conditions;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, FlatPath, NO_BODY, PathParams, PendingAnswer, Result,
@@ -11,9 +12,11 @@ use yepiao_api::{
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
+use yepiao_flows::owners::rolls::flats::lock_flat;
 use yepiao_flows::owners::rolls::reading::GivenUnit;
 use yepiao_flows::owners::rolls::sync::{self, SavedFlat, SyncedFlat, SyncedOwner};
 use yepiao_flows::{CommunityAccess, Context, Permission};
+use yepiao_store::ids::UnitId;
 use zeroize::Zeroizing;
 
 use crate::owners::rolls::units::{RollUnit, UnusualValue};
@@ -112,6 +115,20 @@ impl From<FlatContent> for SyncedFlat {
     }
 }
 
+/// Returns the flat's id, which is its ETag, and keeps it current until the transaction ends. A
+/// request without conditions needs neither.
+fn lock_if_conditional(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    path: &FlatPath,
+    conditions: &Conditions,
+) -> yepiao_flows::Result<Option<UnitId>> {
+    if conditions.is_empty() {
+        return Ok(None);
+    }
+    lock_flat(ctx, access.community(), &path.to_address())
+}
+
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         show_flat: Access::community(Permission::SeeUnits).read_only().open_to(Scope::Roll),
@@ -129,12 +146,16 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
     tag = "units",
     params(CommunityPath, FlatPath),
-    responses((status = 200, description = "The flat", body = RollUnit))
+    responses((status = 200, description = "The flat", body = RollUnit, headers(("ETag" = String))))
 )]
 fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
+    let conditions = call.conditions();
     call.query(move |ctx, access| {
         let flat = sync::get(ctx, access, &path.to_address())?;
-        reply::json(200, &RollUnit::from(flat))
+        let id = flat.id.clone();
+        conditions.check_read(Some(id.as_str()))?;
+
+        Ok(reply::with_version(reply::json(200, &RollUnit::from(flat))?, id))
     })
 }
 
@@ -147,6 +168,9 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
 /// A new value that an import would hold for review gives 422, with the import's code in `errors`.
 /// A missing ID number is accepted.
 ///
+/// A new flat gets 409 `flat_similar` if the roll lists its number with a stairwell or phase that
+/// only one of the two addresses has. The error names the listed flat.
+///
 /// You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
 /// registration or, with an API token, before a change by staff. A token that is limited to `roll`
 /// cannot change any flat during a poll (`roll_in_use`), or a committee member's flat
@@ -155,35 +179,46 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
     put,
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
     tag = "units",
-    params(CommunityPath, FlatPath),
+    params(
+        CommunityPath,
+        FlatPath,
+        ("If-Match" = Option<String>, Header, nullable = false, description = "The flat's ETag, or `*` for a flat that must exist"),
+        ("If-None-Match" = Option<String>, Header, nullable = false, description = "`*` for a flat that must be new")
+    ),
     request_body = FlatContent,
     responses(
-        (status = 200, description = "The flat", body = StoredFlat),
-        (status = 201, description = "A new flat", body = StoredFlat, headers(("Location" = String)))
+        (status = 200, description = "The flat", body = StoredFlat, headers(("ETag" = String))),
+        (
+            status = 201,
+            description = "A new flat",
+            body = StoredFlat,
+            headers(("Location" = String), ("ETag" = String))
+        )
     )
 )]
 async fn put_flat(call: StaffCall, path: PathParams<FlatPath>, body: Body<FlatContent>) -> Answer {
-    let address = path.to_address();
-    let stores_reply = call.header("idempotency-key").is_some();
+    let conditions = call.conditions();
 
-    // Most requests are refused or change nothing, and must not keep a ballot waiting.
-    let answer_by_reading = {
-        let address = address.clone();
+    // Most requests are refused or change nothing, so they need not wait for the writer. Only the
+    // writer can check a condition or find a stored reply.
+    if conditions.is_empty() && call.header("idempotency-key").is_none() {
+        let address = path.to_address();
         let body = body.clone();
-        move |ctx: &mut Context<'_>, access: &CommunityAccess| {
+        let unchanged = call.query_value(move |ctx, access| {
             let given = SyncedFlat::from(body.read()?);
-            if sync::check_put(ctx, access, &address, &given)? || stores_reply {
-                return Ok(None);
-            }
-            save_flat(ctx, access, &address, &given).map(Some)
+            let is_change = sync::check_put(ctx, access, &address, &given)?;
+            (!is_change).then(|| save_flat(ctx, access, &address, &given)).transpose()
+        });
+        if let Some(answer) = unchanged.await? {
+            return Ok(reply::send(answer));
         }
-    };
-    if let Some(answer) = call.query_value(answer_by_reading).await? {
-        return Ok(reply::send(answer));
     }
 
     call.write(body.raw_bytes(), move |ctx, access| {
-        save_flat(ctx, access, &address, &body.read()?.into())
+        let current = lock_if_conditional(ctx, access, &path, &conditions)?;
+        conditions.check_write(current.as_ref().map(UnitId::as_str))?;
+
+        save_flat(ctx, access, &path.to_address(), &body.read()?.into())
     })
     .await
 }
@@ -194,18 +229,15 @@ fn save_flat(
     address: &UnitAddress,
     given: &SyncedFlat,
 ) -> Result<Reply> {
-    let saved = sync::put(ctx, access, address, given)?;
-    let unreadable = given.list_unreadable();
+    let (status, flat) = match sync::put(ctx, access, address, given)? {
+        SavedFlat::Existing(flat) => (200, flat),
+        SavedFlat::Created(flat) => (201, flat),
+    };
 
-    match saved {
-        SavedFlat::Existing(flat) => {
-            reply::json(200, &StoredFlat { flat: flat.into(), unreadable })
-        }
-        SavedFlat::Created(flat) => {
-            let stored = StoredFlat { flat: flat.into(), unreadable };
-            Ok(reply::with_header(reply::json(201, &stored)?, "Location", stored.flat.link))
-        }
-    }
+    let id = flat.id.clone();
+    let stored = StoredFlat { flat: flat.into(), unreadable: given.list_unreadable() };
+    let saved = reply::with_version(reply::json(status, &stored)?, id);
+    Ok(if status == 201 { reply::with_header(saved, "Location", stored.flat.link) } else { saved })
 }
 
 /// Remove a flat from the roll.
@@ -218,11 +250,21 @@ fn save_flat(
     delete,
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
     tag = "units",
-    params(CommunityPath, FlatPath),
+    params(
+        CommunityPath,
+        FlatPath,
+        ("If-Match" = Option<String>, Header, nullable = false, description = "The flat's ETag")
+    ),
     responses((status = 204, description = "Removed"))
 )]
 fn delete_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
+    let conditions = call.conditions();
     call.write(NO_BODY, move |ctx, access| {
+        // A missing flat gives 404 or 204, whatever the conditions (RFC 9110, 13.1.1 and 13.2.1).
+        if let Some(current) = lock_if_conditional(ctx, access, &path, &conditions)? {
+            conditions.check_write(Some(current.as_str()))?;
+        }
+
         sync::delete(ctx, access, &path.to_address())?;
         Ok(reply::no_content())
     })

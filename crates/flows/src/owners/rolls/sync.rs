@@ -17,7 +17,7 @@ use crate::owners::rolls::amend::{Amendment, UnitChange, amend};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Unit, UnitContent};
 use crate::owners::rolls::reading::{Entry, FlatReader, GivenUnit, Source};
-use crate::owners::rolls::spelling::resolve_address;
+use crate::owners::rolls::spelling::{check_new_flat, resolve_address};
 use crate::owners::rolls::units::{self, UnitSummary};
 use crate::owners::rolls::version::{latest, lock_latest_version};
 use crate::owners::rolls::{lookup, outdated, token_limits};
@@ -199,6 +199,7 @@ fn plan_put(
     let community = access.community();
     let current = find_content(ctx, community, address)?;
     if current.is_none() {
+        check_new_flat(ctx, community, address)?;
         check_new_flat_is_complete(flat)?;
     }
 
