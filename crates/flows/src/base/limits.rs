@@ -7,9 +7,8 @@ pub(crate) const MAX_PROGRAM_TOKENS: i64 = 10;
 pub(crate) const MAX_ANNEXES: i64 = 500;
 /// How long an unused attachment is kept, so that there is time to save the draft poll.
 pub(crate) const UNUSED_ANNEX_DAYS: i64 = 7;
-/// Maximum number of pixels in an uploaded picture: twice what phones use by default. A progressive
-/// JPEG needs up to 9 bytes per pixel while it is decoded.
-pub const MAX_PICTURE_PIXELS: u64 = 40_000_000;
+/// A picture with this many pixels is accepted in every format. Most formats allow more.
+pub(crate) const SAFE_PICTURE_PIXELS: u64 = 12_000_000;
 
 /// How many days must pass before a phone number that staff changed can edit or withdraw a
 /// nomination made with a different number.

@@ -7,6 +7,8 @@
 //! Callers limit the longer side to 2,400 pixels, or 1,600 for issues and 1,200 for nominees. A
 //! long screenshot can exceed that, up to 11.5 million pixels in total.
 
+mod memory;
+
 use std::io::Cursor;
 
 use image::codecs::jpeg::JpegEncoder;
@@ -15,12 +17,13 @@ use image::{
     Rgba,
 };
 use yepiao_flows::base::files::{ImageEncoder, PictureError};
-use yepiao_flows::base::limits::MAX_PICTURE_PIXELS;
 
 /// Maximum width or height in pixels. No phone camera produces more.
 const MAX_SIDE_PX: u32 = 16_000;
-/// Maximum bytes that a decoder may allocate.
-const MAX_ALLOC_BYTES: u64 = 256 * 1024 * 1024;
+/// Maximum memory for decoding the pixels. A phone's photo of 50 megapixels needs 144 MiB.
+const MAX_DECODING_BYTES: u64 = 160 << 20;
+/// Maximum memory for a picture's metadata, which a PNG can compress.
+const MAX_METADATA_BYTES: u64 = 32 << 20;
 /// JPEG quality, 1 to 100. At this value, the text on a photo of a title deed stays legible.
 const JPEG_QUALITY: u8 = 85;
 
@@ -45,19 +48,17 @@ fn reencode(format: ImageFormat, bytes: &[u8], max_side: u32) -> Result<Vec<u8>,
     let mut limits = Limits::default();
     limits.max_image_width = Some(MAX_SIDE_PX);
     limits.max_image_height = Some(MAX_SIDE_PX);
-    limits.max_alloc = Some(MAX_ALLOC_BYTES);
+    limits.max_alloc = Some(MAX_METADATA_BYTES);
 
     let mut reader = ImageReader::with_format(Cursor::new(bytes), format);
-    reader.limits(limits.clone());
+    reader.limits(limits);
     let mut decoder = reader.into_decoder()?;
     let (width, height) = decoder.dimensions();
-    if u64::from(width).saturating_mul(u64::from(height)) > MAX_PICTURE_PIXELS {
-        let kind = image::error::LimitErrorKind::DimensionError;
+    if memory::estimate(format, bytes, &decoder) > MAX_DECODING_BYTES {
+        let kind = image::error::LimitErrorKind::InsufficientMemory;
         return Err(ImageError::Limits(image::error::LimitError::from_kind(kind)));
     }
 
-    limits.reserve(decoder.total_bytes())?;
-    decoder.set_limits(limits)?;
     let orientation = decoder.orientation()?;
     let mut picture = DynamicImage::from_decoder(decoder)?;
 

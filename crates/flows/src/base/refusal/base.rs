@@ -52,10 +52,10 @@ refusal_table! {
         422,
         "picture_too_large",
         [
-            format!("这张照片太大，最多 {} 万像素；请缩小再上传", MAX_PICTURE_PIXELS / 10_000),
+            format!("这张照片太大，请缩小到 {} 万像素以内再上传", SAFE_PICTURE_PIXELS / 10_000),
             format!(
                 "This picture is too large. Reduce it to {} million pixels or fewer",
-                MAX_PICTURE_PIXELS / 1_000_000
+                SAFE_PICTURE_PIXELS / 1_000_000
             )
         ]
     ),
