@@ -107,6 +107,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (108, "pending-scans", include_str!("0108-pending-scans.sql")),
     (112, "public-sms-results", include_str!("0112-public-sms-results.sql")),
     (114, "first-meetings", include_str!("0114-first-meetings.sql")),
+    (123, "flood-indexes", include_str!("0123-flood-indexes.sql")),
 ];
 
 #[cfg(test)]

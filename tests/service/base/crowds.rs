@@ -7,10 +7,12 @@ use std::time::{Duration, Instant};
 
 use crate::builders::claims::{of, submit};
 use crate::builders::drafts::ROLL;
+use crate::builders::issues::{Raised, leak};
 use crate::builders::{Held, Stage};
 use crate::prelude::*;
 use crate::support::database::execute;
 use crate::support::pictures::PAPER;
+use crate::support::plans;
 
 /// The numbers from 2 to `last`, as the table `series`.
 fn series(last: u32) -> String {
@@ -145,6 +147,49 @@ fn a_flood_of_objections_does_not_block_disputing_a_ballot() {
     copy_objection(&server, 10_000);
     object(&server, &poll, "notice", "还是不对").problem(429, "too_many_objections");
     object(&server, &poll, "ballot", "我没投过").ok(201);
+}
+
+/// Asserts that each step on `table` reads only an index, or only rows that it has found by one of
+/// these `keys`.
+#[track_caller]
+fn assert_reads_no_flood(steps: &[String], table: &str, keys: &[&str]) {
+    let mut steps: Vec<_> =
+        steps.iter().filter(|step| step.split(' ').nth(1) == Some(table)).collect();
+    assert!(!steps.is_empty(), "{table} was not read");
+
+    steps.retain(|step| !step.contains("COVERING") && !keys.iter().any(|key| step.contains(key)));
+    assert!(steps.is_empty(), "{steps:#?}");
+}
+
+#[test]
+fn results_writes_and_tasks_do_not_read_the_waiting_objections() {
+    let server = Server::on_sqlite();
+    let mut open = Open::new(&server, 3);
+    let teller = open.poll.appoints("teller");
+    open.vote_in_favour(&teller, 3);
+    open.count_and_publish();
+
+    let steps = plans::list_steps(&server, &open.poll.poll, || {
+        object(&server, &open.poll.poll, "result", "结果不对").ok(201);
+        server.get(&open.path("result")).ok(200);
+        submit(&server, &open.poll.community, &of("3-2-501", "王小明", "13904310001"));
+        open.poll.chair.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
+    });
+    assert_reads_no_flood(&steps, "objections", &["decision=", "masked_name="]);
+}
+
+#[test]
+fn new_issues_their_photos_and_the_public_list_do_not_read_the_waiting_issues() {
+    let server = Server::on_sqlite();
+    let community = server.operator().create_community("湖光小区");
+
+    let steps = plans::list_steps(&server, &community, || {
+        Raised::new(&server, &community, &leak()).add_photo(&server, 60).ok(204);
+        server.get(&format!("/api/v1/public/communities/{community}/issues")).ok(200);
+    });
+    let keys = ["number=", "masked_name=", "state=? AND number<"];
+    assert_reads_no_flood(&steps, "issues", &keys);
+    assert_reads_no_flood(&steps, "files", &["owner_id="]);
 }
 
 #[test]

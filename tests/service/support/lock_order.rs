@@ -47,6 +47,7 @@ impl Instrumentation for HeldLocks {
             | InstrumentationEvent::RollbackTransaction { .. } => self.0.clear(),
             InstrumentationEvent::StartQuery { query, .. } => {
                 super::queries::record(&query);
+                super::plans::record(&query);
                 if let Err(violation) = self.record(&query) {
                     let report = format!("{violation}\n{}", Backtrace::force_capture());
                     VIOLATIONS.lock().unwrap().push(report);

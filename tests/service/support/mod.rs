@@ -11,6 +11,7 @@ pub(crate) mod load;
 pub(crate) mod lock_order;
 pub(crate) mod operator;
 pub(crate) mod pictures;
+pub(crate) mod plans;
 pub(crate) mod process;
 pub(crate) mod queries;
 pub(crate) mod races;

@@ -16,8 +16,9 @@ use crate::{Context, Refusal, Result, StorageLocation};
 
 /// Maximum number of unanswered statements of one kind.
 pub(crate) const MAX_UNANSWERED: i64 = 1000;
-/// How many of the newest waiting statements are decrypted to check a new one for duplicates.
-pub(crate) const DUPLICATE_CHECK_LIMIT: i64 = 200;
+/// How many of the newest waiting statements are decrypted to check a new one for duplicates. Only
+/// those with the same masked name count, and the write lock is held meanwhile.
+pub(crate) const DUPLICATE_CHECK_LIMIT: i64 = 20;
 /// Maximum length of a published summary, in characters.
 pub(crate) const MAX_SUMMARY_LEN: usize = 200;
 /// Maximum length of a statement's text and of an answer, in characters.

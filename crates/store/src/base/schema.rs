@@ -553,6 +553,7 @@ diesel::table! {
         poll_id -> Text,
         number -> BigInt,
         answered_at -> Nullable<BigInt>,
+        decision -> Nullable<Text>,
         named_voters -> Text,
         miscount -> Bool,
     }

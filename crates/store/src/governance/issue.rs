@@ -1,9 +1,12 @@
 //! A community's issues (议事厅), and the objections to its named lists.
 
+use std::cmp::Reverse;
+
 use diesel::IntoSql as _;
 use diesel::dsl::{count_star, max, min};
 use diesel::sql_types::Bool;
 
+use crate::base::file::OwnerKind;
 use crate::base::prelude::*;
 use crate::base::schema::{files, issues};
 use crate::ids::{CommunityId, IssueId, NamedListId};
@@ -219,6 +222,36 @@ pub fn list_newest_waiting(
     Ok(rows.limit(limit).select(Issue::as_select()).load(conn)?)
 }
 
+/// Returns a page of the issues that staff have accepted, newest first. With a `list`, these are the
+/// objections to it.
+pub fn page_accepted(
+    conn: &mut Connection,
+    community: &CommunityId,
+    list: Option<&NamedListId>,
+    before: i64,
+    limit: i64,
+) -> Result<Vec<Issue>> {
+    let mut page: Vec<Issue> = Vec::new();
+    // A single query for both states would read every waiting issue on its way.
+    for state in [IssueState::Open, IssueState::Closed] {
+        let rows = issues::table
+            .filter(issues::community_id.eq(community))
+            .filter(issues::state.eq(state))
+            .filter(issues::number.lt(before))
+            .order(issues::number.desc())
+            .limit(limit)
+            .select(Issue::as_select());
+        page.extend(match list {
+            Some(list) => rows.filter(issues::list_id.eq(list)).load::<Issue>(conn)?,
+            None => rows.filter(issues::list_id.is_null()).load(conn)?,
+        });
+    }
+
+    page.sort_by_key(|issue| Reverse(issue.number));
+    page.truncate(usize::try_from(limit).unwrap_or(0));
+    Ok(page)
+}
+
 /// The size in bytes of each photo that belongs to an issue which staff have not accepted yet.
 pub fn list_waiting_photo_sizes(
     conn: &mut Connection,
@@ -228,7 +261,7 @@ pub fn list_waiting_photo_sizes(
         .filter(issues::community_id.eq(community))
         .filter(issues::state.eq(IssueState::New));
     let rows = files::table
-        .filter(files::community_id.eq(community))
+        .filter(files::owner_kind.eq(OwnerKind::Claim))
         .filter(files::owner_id.eq_any(waiting_issues.select(issues::id)));
     Ok(rows.select(files::bytes).load(conn)?)
 }

@@ -14,6 +14,11 @@ column_enum! {
     pub enum ObjectionDecision { Upheld, Partly, Rejected }
 }
 
+/// The decisions that uphold an objection. A list can use the index, unlike "not rejected".
+fn upholding_decisions() -> [&'static str; 2] {
+    [ObjectionDecision::Upheld.as_str(), ObjectionDecision::Partly.as_str()]
+}
+
 column_enum! {
     /// What an objection is about.
     pub enum ObjectionTopic {
@@ -137,8 +142,12 @@ pub fn page(
 pub fn list_upheld(conn: &mut Connection, poll: &PollId) -> Result<Vec<Objection>> {
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
-        .filter(objections::decision.ne(ObjectionDecision::Rejected.as_str()));
-    Ok(rows.order(objections::number).select(Objection::as_select()).load(conn)?)
+        .filter(objections::decision.eq_any(upholding_decisions()));
+    let mut rows = rows.select(Objection::as_select()).load(conn)?;
+
+    // With `ORDER BY`, SQLite would choose the index of numbers and read every objection.
+    rows.sort_by_key(|row: &Objection| row.number);
+    Ok(rows)
 }
 
 /// Maps the number of each answered or withdrawn objection to whether a miscount was admitted.
@@ -154,11 +163,11 @@ pub fn load_finding(conn: &mut Connection, id: &ObjectionId) -> Result<FindingRo
     Ok(findings::table.find(id).select((findings::named_voters, findings::miscount)).first(conn)?)
 }
 
-/// Maps the number of each objection that names voters or admits a miscount to its finding.
+/// Maps the number of each upheld objection to its finding.
 pub fn list_findings(conn: &mut Connection, poll: &PollId) -> Result<BTreeMap<i64, FindingRow>> {
     let rows = findings::table
         .filter(findings::poll_id.eq(poll))
-        .filter(findings::miscount.or(findings::named_voters.ne("[]")));
+        .filter(findings::decision.eq_any(upholding_decisions()));
     let columns = (findings::number, (findings::named_voters, findings::miscount));
     Ok(rows.select(columns).load::<(i64, FindingRow)>(conn)?.into_iter().collect())
 }

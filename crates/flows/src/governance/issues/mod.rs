@@ -198,15 +198,7 @@ pub fn list_public_page(
     before: i64,
     limit: i64,
 ) -> Result<Vec<Issue>> {
-    Ok(issue::page(
-        ctx.conn,
-        community,
-        public_scope(list),
-        &[IssueState::Open, IssueState::Closed],
-        false,
-        before,
-        limit,
-    )?)
+    Ok(issue::page_accepted(ctx.conn, community, list, before, limit)?)
 }
 
 /// One page of issues for staff or the property company, with the counts. Without `list`, staff
