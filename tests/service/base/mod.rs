@@ -16,3 +16,4 @@ mod request_errors;
 mod routes;
 mod security;
 mod site;
+mod uploads;

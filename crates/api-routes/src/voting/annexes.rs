@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::download::send_annex;
 use yepiao_api::http::reply;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
     Access, Answer, Call, CommunityPath, PathParams, Public, Router, StaffCall, add_routes,
 };
@@ -74,7 +73,7 @@ struct AnnexFile {
 async fn upload_annex(call: StaffCall, payload: Payload) -> Answer {
     call.check_access().await?;
 
-    let upload = call.receive_upload(payload, files::Kind::Annex, Uploader::Staff).await?;
+    let upload = call.receive_upload(payload, files::Kind::Annex).await?;
     call.write(Bytes::from(upload.digest()), move |ctx, access| {
         let file = annexes::upload(ctx, access, &upload)?;
         reply::json(201, &AnnexFile { sha256: file.digest, bytes: file.bytes, media: file.media })

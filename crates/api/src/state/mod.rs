@@ -18,4 +18,5 @@ pub mod tour;
 pub mod transaction;
 pub mod uploads;
 pub(super) mod urls;
+pub(super) mod workers;
 pub(super) mod write_queue;

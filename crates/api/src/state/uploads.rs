@@ -100,6 +100,9 @@ pub struct Uploads {
     /// The slots for large JSON bodies in requests that have no access token, such as a trustee's
     /// share.
     pub(crate) json_body_slots: UploadSlots,
+    /// Only one file at a time queues for the memory workers, so that a spreadsheet or an export
+    /// waits for at most one picture.
+    pub(crate) sanitize_queue: Semaphore,
     /// SQLite has a single writer. This lock lets one file be stored at a time, so that a ballot
     /// waits for at most one file.
     store_lock: Arc<Semaphore>,
@@ -113,6 +116,7 @@ impl Default for Uploads {
             staff_slots: UploadSlots::new(12, 4),
             visitor_slots: UploadSlots::new(12, 2),
             json_body_slots: UploadSlots::new(64, 8),
+            sanitize_queue: Semaphore::new(1),
             store_lock: Arc::new(Semaphore::new(1)),
             visitor_store_lock: Arc::new(Semaphore::new(1)),
         }
@@ -121,7 +125,7 @@ impl Default for Uploads {
 
 /// The kind of user who is uploading a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Uploader {
+pub(crate) enum Uploader {
     /// Somebody who is signed in.
     Staff,
     /// Somebody without an account.
@@ -129,14 +133,6 @@ pub enum Uploader {
 }
 
 impl Uploads {
-    /// The slots for this sender's files.
-    pub(crate) const fn slots(&self, sender: Uploader) -> &UploadSlots {
-        match sender {
-            Uploader::Staff => &self.staff_slots,
-            Uploader::Visitor => &self.visitor_slots,
-        }
-    }
-
     /// Waits until this file may be stored.
     pub(crate) async fn wait_to_store(
         &self,

@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::own_statements::HeldReply;
 use yepiao_api::{
     Answer, Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, Public,
@@ -218,27 +217,17 @@ async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<Iss
     responses((status = 204, description = "Stored"))
 )]
 async fn add_issue_photo(call: Call, path: PathParams<IssuePath>, payload: Payload) -> Answer {
-    call.check_attempt_limit()?;
-    let path = path.into_inner();
-    let secret = call.secret();
-
     let path_copy = path.clone();
-    let secret_copy = secret.clone();
-    let number = call
-        .query_anonymous_value(move |ctx| {
-            Ok(raise::authorize_photo_upload(
-                ctx,
-                &path_copy.community,
-                parse_number(&path_copy.issue)?,
-                &secret_copy,
-            )?
-            .number)
-        })
-        .await?;
+    let secret = call.secret();
+    let upload = call.receive_visitor_upload(payload, Kind::Issue, move |ctx| {
+        let number = parse_number(&path_copy.issue)?;
+        Ok(raise::check_accepts_photo(ctx, &path_copy.community, number, &secret)?)
+    });
+    let upload = upload.await?;
 
-    let upload = call.receive_upload(payload, Kind::Issue, Uploader::Visitor).await?;
+    let secret = call.secret();
     call.write_anonymous_value(move |ctx| {
-        Ok(raise::add_photo(ctx, &path.community, number, &secret, &upload)?)
+        Ok(raise::add_photo(ctx, &path.community, parse_number(&path.issue)?, &secret, &upload)?)
     })
     .await?;
     Ok(reply::send(reply::no_content()))

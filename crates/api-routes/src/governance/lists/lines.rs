@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::lists::{ListPath, parse_answers, to_answer_fields};
 use yepiao_api::views::receipts::ListReceipt;
@@ -491,7 +490,7 @@ async fn upload_scan(call: StaffCall, path: PathParams<ListPath>, payload: Paylo
         call.query_value(move |ctx, access| Ok(lists::load_for_staff(ctx, access, &id).map(drop)?));
     access_check.await?;
 
-    let upload = call.receive_upload(payload, files::Kind::ListScan, Uploader::Staff).await?;
+    let upload = call.receive_upload(payload, files::Kind::ListScan).await?;
     call.write(Bytes::from(upload.digest()), move |ctx, access| {
         let list = lists::lock_for_staff(ctx, access, &path.list)?;
         reply::json(201, &ListScan::from(scans::upload_scan(ctx, access, &list, &upload)?))

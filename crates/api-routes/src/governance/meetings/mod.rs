@@ -8,7 +8,6 @@ use utoipa::ToSchema;
 use views::{CommitteeMeeting, MeetingAttendance, MeetingSummary, respond_with_meeting};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::minutes::render_minutes;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
     QueryParams, Router, StaffCall, add_routes,
@@ -454,7 +453,7 @@ async fn add_meeting_scan(
     })
     .await?;
 
-    let upload = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
+    let upload = call.receive_upload(payload, files::Kind::Document).await?;
     call.write(Bytes::from(upload.digest()), move |ctx, access| {
         let meeting = minutes::add_scan(ctx, access, &path.meeting, &upload)?;
         respond_with_meeting(ctx, access, 201, &meeting)

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::claims::to_claimed_unit;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{
@@ -237,17 +236,15 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
     responses((status = 201, description = "The stored file", body = StoredFile))
 )]
 async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Payload) -> Answer {
-    call.check_attempt_limit()?;
-    let secret = call.secret();
-
     let number = path.number.clone();
-    let secret_copy = secret.clone();
-    call.query_anonymous_value(move |ctx| {
-        Ok(claims::check_undecided(&claims::find_by_secret(ctx, &number, &secret_copy)?)?)
-    })
-    .await?;
+    let secret = call.secret();
+    let upload = call.receive_visitor_upload(payload, Kind::Claim, move |ctx| {
+        let claim = claims::find_by_secret(ctx, &number, &secret)?;
+        Ok(claims::check_accepts_document(ctx, &claim)?)
+    });
+    let upload = upload.await?;
 
-    let upload = call.receive_upload(payload, Kind::Claim, Uploader::Visitor).await?;
+    let secret = call.secret();
     let stored = call.write_anonymous_value(move |ctx| {
         let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
         reply::json(201, &StoredFile::from(claims::add_document(ctx, &claim, &upload)?))

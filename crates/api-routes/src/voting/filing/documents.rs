@@ -6,7 +6,6 @@ use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
     Access, Answer, Callers, CommunityPath, NO_BODY, PathParams, PendingAnswer, Rfc3339, Router,
     StaffCall, add_routes, to_rfc3339,
@@ -178,7 +177,7 @@ async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Pa
     })
     .await?;
 
-    let upload = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
+    let upload = call.receive_upload(payload, files::Kind::Document).await?;
     call.write(Bytes::from(upload.digest()), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
         let file = documents::add(ctx, access, &poll, &path.folder, &upload)?;

@@ -4,7 +4,6 @@ use actix_web::web::Payload;
 use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router,
@@ -214,7 +213,7 @@ async fn record_photo(
         })
         .await?;
 
-    let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Staff).await?;
+    let upload = call.receive_upload(payload, Kind::Nomination).await?;
     call.write(NO_BODY, move |ctx, access| {
         nomination_reply(nominations::replace_photo(
             ctx,

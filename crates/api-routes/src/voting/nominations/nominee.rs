@@ -5,7 +5,6 @@ use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
@@ -402,16 +401,14 @@ async fn update_nomination(
     ))
 )]
 async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload) -> Answer {
-    call.check_attempt_limit()?;
-    let secret = call.secret();
     let number = path.number.clone();
-    let secret_copy = secret.clone();
-    call.query_anonymous_value(move |ctx| {
-        Ok(nominations::find_by_secret(ctx, &number, &secret_copy).map(drop)?)
-    })
-    .await?;
+    let secret = call.secret();
+    let upload = call.receive_visitor_upload(payload, Kind::Nomination, move |ctx| {
+        Ok(nominations::check_accepts_photo(ctx, &number, &secret)?)
+    });
+    let upload = upload.await?;
 
-    let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Visitor).await?;
+    let secret = call.secret();
     let response = call.write_anonymous_value(move |ctx| {
         let (stored, poll) = nominations::upload_photo(ctx, &path.number, &secret, &upload)?;
         nominee_reply(200, stored, &poll)

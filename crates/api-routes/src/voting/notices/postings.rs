@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
     Access, Answer, CommunityPath, HandlerError, Page, PageQuery, PathParams, PendingAnswer,
     QueryParams, Rfc3339, Router, StaffCall, add_routes,
@@ -154,7 +153,7 @@ async fn record_posting(
     let ObservationQuery { place, at: raw_time, .. } = query.into_inner();
     let place = place.ok_or_else(|| invalid_field("place"))?;
 
-    let photo = call.receive_upload(payload, files::Kind::Posting, Uploader::Staff).await?;
+    let photo = call.receive_upload(payload, files::Kind::Posting).await?;
     let request_bytes = Bytes::from(format!(
         "{place}|{}|{}|{}",
         status.word(),

@@ -11,7 +11,6 @@ use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::count_sheet::html;
 use yepiao_api::render::print::frame::Frame;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::rulings::RulingObstacle;
 use yepiao_api::{
     Access, Answer, HandlerError, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
@@ -576,7 +575,7 @@ async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Paylo
     call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
         .await?;
 
-    let scan = call.receive_upload(payload, files::Kind::PaperSheet, Uploader::Staff).await?;
+    let scan = call.receive_upload(payload, files::Kind::PaperSheet).await?;
     call.write(Bytes::from(scan.digest()), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
         let poll = polls::lock(ctx, access, &path.poll)?;

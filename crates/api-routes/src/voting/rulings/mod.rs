@@ -6,7 +6,6 @@ use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
 use views::{NewRuling, Rulings};
 use yepiao_api::http::reply;
-use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router,
     StaffCall, add_routes,
@@ -155,7 +154,7 @@ async fn upload_order(call: StaffCall, path: PathParams<RulingPath>, payload: Pa
     call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
         .await?;
 
-    let scan = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
+    let scan = call.receive_upload(payload, files::Kind::Document).await?;
     call.write(Bytes::from(scan.digest()), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
 

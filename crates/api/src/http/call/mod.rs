@@ -12,7 +12,6 @@ mod staff;
 mod transactions;
 mod uploads;
 
-use std::any::Any;
 use std::future::{Ready, ready};
 use std::net::IpAddr;
 use std::pin::Pin;
@@ -41,6 +40,7 @@ use crate::state::cast_token::CastClaims;
 use crate::state::guide::Source;
 use crate::state::limits::{Submission, client_network};
 use crate::state::service::Service;
+use crate::state::workers::run_blocking;
 
 /// The `body` argument of [`StaffCall::write`] for requests without a body.
 pub const NO_BODY: Bytes = Bytes::new();
@@ -105,13 +105,6 @@ fn parse_idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Code> {
     let is_valid = (1..=MAX_IDEMPOTENCY_KEY_LEN).contains(&key.len())
         && key.bytes().all(|b| b.is_ascii_graphic());
     if is_valid { Ok(Some(key.to_owned())) } else { Err(Code::BadKey) }
-}
-
-/// Runs `job` on the thread pool. Returns `None` during shutdown. The job and its result are boxed,
-/// so that tokio's generic task code is compiled only once.
-async fn run_blocking<T: Send + 'static>(job: impl FnOnce() -> T + Send + 'static) -> Option<T> {
-    let job: Box<dyn FnOnce() -> Box<dyn Any + Send> + Send> = Box::new(|| Box::new(job()));
-    web::block(job).await.ok()?.downcast().ok().map(|value| *value)
 }
 
 /// A reply or a refusal. Database changes are committed even for a refusal, for example to count a
@@ -238,10 +231,8 @@ impl Call {
         T: Send + 'static,
         F: FnOnce() -> T + Send + 'static,
     {
-        let Ok(_permit) = self.service.memory_permits().acquire().await else {
-            return Err(self.problem(Code::Busy.into()));
-        };
-        run_blocking(job).await.ok_or_else(|| self.problem(Code::Busy.into()))
+        let result = self.service.memory_workers().run(job).await;
+        result.ok_or_else(|| self.problem(Code::Busy.into()))
     }
 
     /// Runs a job that blocks on I/O, without holding a database connection.

@@ -6,7 +6,7 @@ use chacha20::ChaCha20Rng;
 use yepiao_flows::accounts::password::{self, Password};
 
 use crate::Result;
-use crate::http::call::{Call, run_blocking};
+use crate::http::call::Call;
 use crate::http::handler_error::HandlerError;
 use crate::http::problem::{Code, Problem};
 use crate::state::transaction;
@@ -36,12 +36,9 @@ impl Call {
         T: Send + 'static,
         F: FnOnce(&mut ChaCha20Rng) -> Result<T> + Send + 'static,
     {
-        let Ok(_permit) = self.service.hash_permits().acquire().await else {
-            return Err(self.problem(Code::Busy.into()));
-        };
-
         let service = self.service.clone();
-        let result = run_blocking(move || job(&mut transaction::new_rng(&service)?)).await;
+        let job = move || job(&mut transaction::new_rng(&service)?);
+        let result = self.service.hash_workers().run(job).await;
         result
             .unwrap_or(Err(HandlerError::Code(Code::Busy)))
             .map_err(|failure| self.problem(failure))

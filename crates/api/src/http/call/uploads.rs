@@ -1,18 +1,25 @@
 //! Receives uploaded files within the limits on size, time and memory.
 
+use std::future::poll_fn;
+use std::pin::pin;
 use std::time::Duration;
 
+use actix_web::body::{BodyStream, MessageBody as _};
+use actix_web::rt::time::timeout;
 use actix_web::web::{self, Bytes};
 use yepiao_election::language::Text;
-use yepiao_flows::Refusal;
-use yepiao_flows::base::files;
+use yepiao_flows::base::files::{self, Kind, MAX_UPLOAD_BYTES, SanitisedFile};
+use yepiao_flows::{Context, Refusal};
 
 use crate::Result;
 use crate::http::call::Call;
 use crate::http::problem::{Code, Problem};
 use crate::render::pdf;
 use crate::render::picture::PictureEncoder;
-use crate::state::uploads::{Upload, Uploader};
+use crate::state::uploads::{Upload, UploadSlot, UploadSlots, Uploader};
+
+/// How long a client may take to send a file.
+const RECEIVE_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// What to do about a file that is too large, in Chinese and English.
 const OVERSIZED_FILE_ADVICE: Text = ["请换小一点的文件", "choose a smaller file"];
@@ -30,31 +37,24 @@ impl Call {
         payload: web::Payload,
         max_bytes: usize,
     ) -> Result<Bytes, Problem> {
-        let permit = self
-            .service
-            .uploads()
-            .staff_slots
-            .acquire(self.client_ip())
-            .await
-            .map_err(|code| self.problem(code.into()))?;
-        Ok(permit.attach_to(self.read_file(payload, max_bytes, OVERSIZED_FILE_ADVICE).await?))
+        let slot = self.wait_for_slot(&self.service.uploads().staff_slots).await;
+        let (slot, payload) = discard_if_refused(slot, payload, max_bytes).await?;
+        Ok(slot.attach_to(self.read_file(payload, max_bytes, OVERSIZED_FILE_ADVICE).await?))
     }
 
-    /// Reads a body of at most `max_bytes` bytes, with a two-minute timeout. `advice` is added to
-    /// the error message if the body is too large.
+    async fn wait_for_slot(&self, slots: &UploadSlots) -> Result<UploadSlot, Problem> {
+        slots.acquire(self.client_ip()).await.map_err(|code| self.problem(code.into()))
+    }
+
+    /// Reads a body of at most `max_bytes` bytes. `advice` is added to the error message if the
+    /// body is too large.
     async fn read_file(
         &self,
         payload: web::Payload,
         max_bytes: usize,
         advice: Text<&str>,
     ) -> Result<Bytes, Problem> {
-        let result = actix_web::rt::time::timeout(
-            Duration::from_secs(120),
-            payload.to_bytes_limited(max_bytes),
-        )
-        .await;
-
-        match result {
+        match timeout(RECEIVE_TIMEOUT, payload.to_bytes_limited(max_bytes)).await {
             Ok(Ok(Ok(bytes))) => Ok(bytes),
             Ok(Err(_)) => {
                 let max_mib = max_bytes.div_ceil(1 << 20);
@@ -74,51 +74,73 @@ impl Call {
         }
     }
 
-    /// Receives an uploaded photo or document and prepares it for storing, without a database
+    /// Receives a photo or document from staff and prepares it for storing, without a database
     /// connection. Check the caller's permissions first, because the whole file is held in memory.
     pub async fn receive_upload(
         &self,
         payload: web::Payload,
-        kind: files::Kind,
-        sender: Uploader,
+        kind: Kind,
     ) -> Result<Upload, Problem> {
-        let uploads = self.service.uploads();
-        let problem = |code: Code| self.problem(code.into());
-        let permit = uploads.slots(sender).acquire(self.client_ip()).await.map_err(problem)?;
+        let slot = self.wait_for_slot(&self.service.uploads().staff_slots).await;
+        let (slot, payload) = discard_if_refused(slot, payload, MAX_UPLOAD_BYTES).await?;
 
-        let advice = if kind == files::Kind::Annex {
-            OVERSIZED_ATTACHMENT_ADVICE
-        } else {
-            OVERSIZED_FILE_ADVICE
+        let advice =
+            if kind == Kind::Annex { OVERSIZED_ATTACHMENT_ADVICE } else { OVERSIZED_FILE_ADVICE };
+        let bytes = self.read_file(payload, MAX_UPLOAD_BYTES, advice).await?;
+        let file = self.sanitize_file(bytes, kind).await?;
+
+        let upload = self.service.uploads().wait_to_store(Uploader::Staff, slot, file).await;
+        upload.map_err(|code| self.problem(code.into()))
+    }
+
+    /// Like [`Self::receive_upload`], for a visitor. `check` runs first, in a read transaction. It
+    /// must authenticate the visitor, and make every refusal that does not depend on the file.
+    pub async fn receive_visitor_upload(
+        &self,
+        payload: web::Payload,
+        kind: Kind,
+        check: impl Fn(&mut Context<'_>) -> Result<()> + Send + 'static,
+    ) -> Result<Upload, Problem> {
+        let slot = async {
+            self.check_attempt_limit()?;
+            self.query_anonymous_value(check).await?;
+            self.wait_for_slot(&self.service.uploads().visitor_slots).await
         };
-        let file = self
-            .sanitize_file(self.read_file(payload, files::MAX_UPLOAD_BYTES, advice).await?, kind)
-            .await?;
+        let (slot, payload) = discard_if_refused(slot.await, payload, MAX_UPLOAD_BYTES).await?;
+        let bytes = self.read_file(payload, MAX_UPLOAD_BYTES, OVERSIZED_FILE_ADVICE).await?;
 
-        let has_quota = |address| self.service.limits().allow_upload(address, file.content().len());
-        if sender == Uploader::Visitor && !self.client_ip().is_none_or(has_quota) {
-            return Err(problem(Code::UploadQuota));
+        // Decoding counts against the quota even if the picture is never stored.
+        let advance =
+            if files::is_whole_pdf(&bytes) { bytes.len() } else { files::ASSUMED_PICTURE_BYTES };
+        self.spend_upload_quota(advance)?;
+        let file = self.sanitize_file(bytes, kind).await?;
+        self.spend_upload_quota(file.content().len().saturating_sub(advance))?;
+
+        let upload = self.service.uploads().wait_to_store(Uploader::Visitor, slot, file).await;
+        upload.map_err(|code| self.problem(code.into()))
+    }
+
+    fn spend_upload_quota(&self, bytes: usize) -> Result<(), Problem> {
+        let has_quota = |address| self.service.limits().allow_upload(address, bytes);
+        if bytes == 0 || self.client_ip().is_none_or(has_quota) {
+            Ok(())
+        } else {
+            Err(self.problem(Code::UploadQuota.into()))
         }
-
-        uploads.wait_to_store(sender, permit, file).await.map_err(problem)
     }
 
     /// Prepares a received photo or document for storing, without a database connection.
-    pub async fn sanitize_file(
-        &self,
-        bytes: Bytes,
-        kind: files::Kind,
-    ) -> Result<files::SanitisedFile, Problem> {
-        let Ok(_permit) = self.service.image_permits().acquire().await else {
-            return Err(self.problem(Code::Busy.into()));
-        };
+    pub async fn sanitize_file(&self, bytes: Bytes, kind: Kind) -> Result<SanitisedFile, Problem> {
+        let busy = || self.problem(Code::Busy.into());
+        let _turn = self.service.uploads().sanitize_queue.acquire().await.ok().ok_or_else(busy)?;
 
         // Other PDFs are evidence that only staff see, so they stay as they were given.
-        let is_public_pdf = kind == files::Kind::Annex && files::is_whole_pdf(&bytes);
+        let is_public_pdf = kind == Kind::Annex && files::is_whole_pdf(&bytes);
         let bytes = if is_public_pdf { self.strip_pdf(bytes).await? } else { bytes };
 
-        let result =
-            self.run_computation(move || files::sanitise(&PictureEncoder, kind, &bytes)).await?;
+        // The queued uploads need memory too, which leaves none for a spreadsheet at the same time.
+        let job = move || files::sanitise(&PictureEncoder, kind, &bytes);
+        let result = self.service.memory_workers().run_alone(job).await.ok_or_else(busy)?;
         result.map_err(|refusal| self.problem(refusal.into()))
     }
 
@@ -133,4 +155,30 @@ impl Call {
             }
         }
     }
+}
+
+/// Reads the body of a refused upload to its end, without keeping it. A client that is still
+/// sending would otherwise see a broken connection instead of the refusal and its `Retry-After`.
+async fn discard_if_refused(
+    slot: Result<UploadSlot, Problem>,
+    payload: web::Payload,
+    max_bytes: usize,
+) -> Result<(UploadSlot, web::Payload), Problem> {
+    let problem = match slot {
+        Ok(slot) => return Ok((slot, payload)),
+        Err(problem) => problem,
+    };
+
+    let discard = async {
+        let mut body = pin!(BodyStream::new(payload));
+        let mut received = 0_usize;
+        while received <= max_bytes
+            && let Some(Ok(chunk)) = poll_fn(|cx| body.as_mut().poll_next(cx)).await
+        {
+            received = received.saturating_add(chunk.len());
+        }
+    };
+    // The refusal is the same if the client is too slow.
+    let _ = timeout(RECEIVE_TIMEOUT, discard).await;
+    Err(problem)
 }

@@ -11,7 +11,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use chacha20::ChaCha20Rng;
-use tokio::sync::Semaphore;
 use yepiao_election::rules::HolidayTable;
 use yepiao_flows::Context;
 use yepiao_flows::accounts::password::HashCost;
@@ -40,6 +39,7 @@ use crate::state::simulation::SeededRngs;
 use crate::state::token::TokenService;
 use crate::state::tour::Tour;
 use crate::state::uploads::Uploads;
+use crate::state::workers::Workers;
 use crate::state::write_queue::{WritePermit, WriteQueue};
 use crate::{AlertWebhook, StampAuthority};
 
@@ -73,11 +73,10 @@ pub struct Service {
     /// The program's version, with its commit if that is known.
     version: &'static str,
     password_cost: HashCost,
-    hash_permits: Semaphore,
+    hash_workers: Workers,
     uploads: Uploads,
     budget_limits: budgets::Limits,
-    image_permits: Semaphore,
-    memory_permits: Semaphore,
+    memory_workers: Workers,
     backup_folder: Option<BackupFolder>,
     https_ca_file: Option<PathBuf>,
     reports: ReportCache,
@@ -395,8 +394,8 @@ impl Service {
         &self.site
     }
 
-    pub(crate) const fn hash_permits(&self) -> &Semaphore {
-        &self.hash_permits
+    pub(crate) const fn hash_workers(&self) -> &Workers {
+        &self.hash_workers
     }
 
     /// Limits how many files are received at once, because each is held in memory.
@@ -404,16 +403,9 @@ impl Service {
         &self.uploads
     }
 
-    /// Allows only one picture to be re-encoded at a time, so that visitors' uploads never use all
-    /// [`Self::memory_permits`].
-    pub(crate) const fn image_permits(&self) -> &Semaphore {
-        &self.image_permits
-    }
-
-    /// The memory budget for unpacking and parsing. One permit is 256 MiB, the limit for one
-    /// spreadsheet or picture.
-    pub(crate) const fn memory_permits(&self) -> &Semaphore {
-        &self.memory_permits
+    /// Runs the jobs that unpack, parse or decode. Each can need 256 MiB.
+    pub(crate) const fn memory_workers(&self) -> &Workers {
+        &self.memory_workers
     }
 
     pub const fn caches(&self) -> &Caches {

@@ -4,7 +4,6 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-use tokio::sync::Semaphore;
 use yepiao_election::rules::HolidayTable;
 use yepiao_flows as flows;
 use yepiao_flows::accounts::password::HashCost;
@@ -34,6 +33,7 @@ use crate::state::start_fault::StartFault;
 use crate::state::token::TokenService;
 use crate::state::uploads::Uploads;
 use crate::state::urls;
+use crate::state::workers::Workers;
 use crate::state::write_queue::WriteQueue;
 
 /// How long a request waits for the database. After that, the request is refused, and the client
@@ -170,11 +170,10 @@ impl Service {
             site,
             version,
             password_cost,
-            hash_permits: Semaphore::new(2),
+            hash_workers: Workers::new(2),
             uploads: Uploads::default(),
             budget_limits: budgets::Limits::DEFAULT,
-            image_permits: Semaphore::new(1),
-            memory_permits: Semaphore::new(2),
+            memory_workers: Workers::new(2),
             backup_folder: None,
             https_ca_file: None,
             reports: ReportCache::default(),

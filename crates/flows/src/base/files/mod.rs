@@ -22,6 +22,9 @@ use crate::{Context, Error, Refusal, Result, StorageLocation, inconsistent};
 /// Maximum upload size in bytes. It is enough for a phone photo or a scan of a few pages.
 pub const MAX_UPLOAD_BYTES: usize = 10 * 1024 * 1024;
 
+/// The size that quotas assume for a picture until it is re-encoded. Most photos end up larger.
+pub const ASSUMED_PICTURE_BYTES: usize = 256 * 1024;
+
 pub(crate) const CONTENT_COLUMN: &str = "file_contents.sealed";
 
 /// The kind of object that a file belongs to.
@@ -207,15 +210,13 @@ pub fn save(
         ));
     }
 
-    let existing_files = file::list(ctx.conn, kind.owner_kind(), owner)?;
-    let free_slot =
-        (0..kind.max_files()).find(|slot| existing_files.iter().all(|file| file.place != *slot));
+    let place = find_free_place(ctx, Owner(kind, owner))?;
     let row = File {
         id: ctx.new_id(),
         community_id: community.to_owned(),
         owner_kind: kind.owner_kind(),
         owner_id: owner.to_owned(),
-        place: free_slot.ok_or(Refusal::FilesFull)?,
+        place,
         media: upload.media,
         bytes: i64::try_from(upload.bytes.len()).unwrap_or(i64::MAX),
         digest: upload.digest(),
@@ -228,6 +229,18 @@ pub fn save(
         ctx.vault.seal(ctx.rng, StorageLocation(CONTENT_COLUMN, &row.id), &upload.bytes)?;
     file::add(ctx.conn, &row, &sealed)?;
     Ok(row)
+}
+
+/// Returns the position for an object's next file, or fails with [`Refusal::FilesFull`].
+pub(crate) fn find_free_place(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>) -> Result<i64> {
+    let files = file::list(ctx.conn, kind.owner_kind(), owner)?;
+    let place = (0..kind.max_files()).find(|place| files.iter().all(|file| file.place != *place));
+    Ok(place.ok_or(Refusal::FilesFull)?)
+}
+
+/// Refuses a picture before it is decoded, if the disk or the community's quota is full.
+pub(crate) fn check_room(ctx: &mut Context<'_>, community: &CommunityId, kind: Kind) -> Result<()> {
+    room::check(ctx, community, ASSUMED_PICTURE_BYTES, kind.allowance())
 }
 
 /// The unexpired files of an object, oldest first.

@@ -124,7 +124,7 @@ pub fn submit_issue(
 
 /// Returns the issue if the secret is right and the issue still accepts photos. A wrong secret
 /// gives the same error as an unknown number.
-pub fn authorize_photo_upload(
+fn authorize_photo_upload(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     number: i64,
@@ -135,6 +135,29 @@ pub fn authorize_photo_upload(
         return Err(Error::NotFound);
     }
     if row.state == IssueState::Closed { Err(Refusal::IssueClosed.into()) } else { Ok(row) }
+}
+
+/// Makes the refusals of [`add_photo`] that are known before the photo is decoded. The number of
+/// photos is not among them, because a full issue still accepts a repeat of one that it has.
+pub fn check_accepts_photo(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    number: i64,
+    secret: &str,
+) -> Result<()> {
+    authorize_photo_upload(ctx, community, number, secret)?;
+    check_waiting_bytes(ctx, community, files::ASSUMED_PICTURE_BYTES)?;
+    files::check_room(ctx, community, Kind::Issue)
+}
+
+fn check_waiting_bytes(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    new_bytes: usize,
+) -> Result<()> {
+    let sizes = issue::list_waiting_photo_sizes(ctx.conn, community)?;
+    let total = sizes.into_iter().fold(i64::try_from(new_bytes)?, i64::saturating_add);
+    if total > MAX_WAITING_PHOTO_BYTES { Err(Refusal::IssuePhotosFull.into()) } else { Ok(()) }
 }
 
 /// Adds a photo, unless the issue already has the same one.
@@ -154,15 +177,7 @@ pub fn add_photo(
         return Ok(());
     }
 
-    let size = i64::try_from(photo.content().len())?;
-    if issue::list_waiting_photo_sizes(ctx.conn, community)?
-        .into_iter()
-        .fold(size, i64::saturating_add)
-        > MAX_WAITING_PHOTO_BYTES
-    {
-        return Err(Refusal::IssuePhotosFull.into());
-    }
-
+    check_waiting_bytes(ctx, community, photo.content().len())?;
     files::save(ctx, community, owner, photo, None)?;
     Ok(())
 }

@@ -216,8 +216,24 @@ pub fn load_private_data(
 }
 
 /// Fails if the claim has already been decided.
-pub fn check_undecided(claim: &Claim) -> Result<(), Refusal> {
+fn check_undecided(claim: &Claim) -> Result<(), Refusal> {
     if claim.state == ClaimStatus::Open { Ok(()) } else { Err(Refusal::ClaimDecided) }
+}
+
+/// Makes the refusals of [`add_document`] that are known before the file is decoded.
+pub fn check_accepts_document(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
+    check_undecided(claim)?;
+    check_pending_bytes(ctx, claim, files::ASSUMED_PICTURE_BYTES)?;
+    files::find_free_place(ctx, Owner(Kind::Claim, &claim.id))?;
+    files::check_room(ctx, &claim.community_id, Kind::Claim)
+}
+
+fn check_pending_bytes(ctx: &mut Context<'_>, claim: &Claim, new_bytes: usize) -> Result<()> {
+    let sizes = claim::undecided_file_sizes(ctx.conn, &claim.community_id)?;
+    if sizes.into_iter().fold(i64::try_from(new_bytes)?, i64::saturating_add) > MAX_PENDING_BYTES {
+        return Err(Refusal::ClaimFilesFull.into());
+    }
+    Ok(())
 }
 
 pub fn add_document(
@@ -229,12 +245,7 @@ pub fn add_document(
         return Err(Refusal::ClaimDecided.into());
     }
 
-    let pending_sizes = claim::undecided_file_sizes(ctx.conn, &claim.community_id)?;
-    let size = i64::try_from(document.content().len()).unwrap_or(i64::MAX);
-    if pending_sizes.into_iter().fold(size, i64::saturating_add) > MAX_PENDING_BYTES {
-        return Err(Refusal::ClaimFilesFull.into());
-    }
-
+    check_pending_bytes(ctx, claim, document.content().len())?;
     files::save(ctx, &claim.community_id, Owner(Kind::Claim, &claim.id), document, None)
 }
 

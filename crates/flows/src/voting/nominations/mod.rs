@@ -38,8 +38,8 @@ pub(crate) use forms::delete_form_photos;
 pub use forms::{FormCounts, SentForm, count_forms, submit_form};
 pub(crate) use namesakes::NomineeNames;
 pub use nominee::{
-    accept_recommendation, find_by_secret, self_nominate, send_code, send_consent_code,
-    update_form, upload_photo, withdraw,
+    accept_recommendation, check_accepts_photo, find_by_secret, self_nominate, send_code,
+    send_consent_code, update_form, upload_photo, withdraw,
 };
 pub use offices::SeatRemark;
 pub(crate) use offices::is_nominee;
@@ -349,6 +349,14 @@ impl StoredNomination {
         self.save(ctx)
     }
 
+    fn check_photo_editable(&self, poll: &Poll) -> Result<()> {
+        let nomination = self.content()?.nomination;
+        if nomination.standing() == Standing::AwaitsConsent {
+            return Err(Refusal::NoConsent.into());
+        }
+        nomination.check_editable(phase_for_nominees(poll)).map_err(convert_refusal)
+    }
+
     /// Sets the form's photo. If the old photo is published, it is kept until a new candidate list
     /// is published.
     fn set_photo(
@@ -357,10 +365,8 @@ impl StoredNomination {
         poll: &Poll,
         photo: &SanitisedFile,
     ) -> Result<()> {
+        self.check_photo_editable(poll)?;
         let mut content = self.content()?;
-        if content.nomination.standing() == Standing::AwaitsConsent {
-            return Err(Refusal::NoConsent.into());
-        }
 
         let owner = Owner(Kind::Nomination, &self.row.id);
         for old_photo in files::list(ctx, owner)? {

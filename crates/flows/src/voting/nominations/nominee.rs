@@ -301,6 +301,13 @@ pub fn upload_photo(
     Ok((stored, poll.into()))
 }
 
+/// Makes the refusals of [`upload_photo`] that are known before the photo is decoded. Storage is
+/// not among them, because the photo that it replaces may free enough.
+pub fn check_accepts_photo(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<()> {
+    let (stored, poll) = find_by_secret(ctx, number, secret)?;
+    stored.check_photo_editable(&poll)
+}
+
 pub fn withdraw(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<()> {
     let (mut stored, poll) = lock(ctx, number, secret)?;
     if poll.phase() == Phase::Cancelled {

@@ -1,0 +1,90 @@
+//! Runs blocking jobs on the thread pool, and limits those that need much memory.
+
+use std::any::Any;
+use std::sync::Arc;
+
+use actix_web::web;
+use tokio::sync::Semaphore;
+
+/// Runs `job` on the thread pool. Returns `None` during shutdown. The job and its result are boxed,
+/// so that tokio's generic task code is compiled only once.
+pub(crate) async fn run_blocking<T: Send + 'static>(
+    job: impl FnOnce() -> T + Send + 'static,
+) -> Option<T> {
+    let job: Box<dyn FnOnce() -> Box<dyn Any + Send> + Send> = Box::new(|| Box::new(job()));
+    web::block(job).await.ok()?.downcast().ok().map(|value| *value)
+}
+
+/// Limits how many jobs of one kind run at once. Jobs start in order of arrival.
+#[derive(Debug)]
+pub(crate) struct Workers {
+    permits: Arc<Semaphore>,
+    count: u8,
+}
+
+impl Workers {
+    pub(crate) fn new(count: u8) -> Self {
+        Self { permits: Arc::new(Semaphore::new(count.into())), count }
+    }
+
+    /// Runs `job` when a worker is free. Returns `None` during shutdown.
+    pub(crate) async fn run<T: Send + 'static>(
+        &self,
+        job: impl FnOnce() -> T + Send + 'static,
+    ) -> Option<T> {
+        self.run_with_permits(1, job).await
+    }
+
+    /// Like [`Self::run`], but no other job runs at the same time.
+    pub(crate) async fn run_alone<T: Send + 'static>(
+        &self,
+        job: impl FnOnce() -> T + Send + 'static,
+    ) -> Option<T> {
+        self.run_with_permits(self.count, job).await
+    }
+
+    async fn run_with_permits<T: Send + 'static>(
+        &self,
+        count: u8,
+        job: impl FnOnce() -> T + Send + 'static,
+    ) -> Option<T> {
+        let permits = self.permits.clone().acquire_many_owned(count.into()).await.ok()?;
+
+        // The job owns the permits, because it goes on if a disconnect cancels this future.
+        run_blocking(move || {
+            let _permits = permits;
+            job()
+        })
+        .await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::mpsc;
+    use std::task::{Context, Waker};
+
+    use super::*;
+
+    fn start_and_cancel(request: impl Future) {
+        let mut request = Box::pin(request);
+        assert!(request.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
+    }
+
+    #[test]
+    fn a_job_keeps_its_permits_until_it_ends_although_its_request_is_cancelled() {
+        actix_web::rt::System::new().block_on(async {
+            let workers = Workers::new(2);
+
+            let (finish, wait) = mpsc::channel::<()>();
+            start_and_cancel(workers.run_alone(move || wait.recv()));
+            assert_eq!(workers.permits.available_permits(), 0);
+            drop(finish);
+            assert_eq!(workers.run_alone(|| 1).await, Some(1));
+
+            let (_finish, wait) = mpsc::channel::<()>();
+            start_and_cancel(workers.run(move || wait.recv()));
+            assert_eq!(workers.permits.available_permits(), 1);
+        });
+    }
+}
