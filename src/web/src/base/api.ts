@@ -8,6 +8,7 @@ import { tag } from './lang.ts';
 import type { ResponseBody } from '../api/responses.ts';
 import { said, type Said } from '../audit/said.ts';
 import { noticeClock } from './service.ts';
+import { uploadPatiently } from './upload-queue.ts';
 
 /** A field that is wrong. */
 export interface FieldProblem {
@@ -93,10 +94,12 @@ async function asked(path: string, { body, file, method, token, headers, fresh =
   if (body !== undefined) own['Content-Type'] = 'application/json';
   if (file !== undefined) own['Content-Type'] = 'application/octet-stream';
   if (token !== undefined) own['Authorization'] = `Bearer ${token}`;
-  const limit = new AbortController();
-  const timer = setTimeout(() => limit.abort(), patience);
-  try {
-    const response = await fetch(`/api/v1/public/${path}`, {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const send = (): Promise<Response> => {
+    const limit = new AbortController();
+    clearTimeout(timer);
+    timer = setTimeout(() => limit.abort(), patience);
+    return fetch(`/api/v1/public/${path}`, {
       method: method ?? (body === undefined && file === undefined ? 'GET' : 'POST'),
       headers: own,
       body: file ?? (body === undefined ? null : JSON.stringify(body)),
@@ -106,6 +109,9 @@ async function asked(path: string, { body, file, method, token, headers, fresh =
       referrerPolicy: 'no-referrer',
       signal: limit.signal,
     });
+  };
+  try {
+    const response = await (file === undefined ? send() : uploadPatiently(send));
     noticeClock(response, fresh);
     if (response.ok) return response;
     throw await refused(response);

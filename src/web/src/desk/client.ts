@@ -7,6 +7,7 @@ import { ref } from 'vue';
 import type { paths } from '../api/types.ts';
 import { offline, refused, type Refused } from '../base/api.ts';
 import { noticeClock } from '../base/service.ts';
+import { uploadPatiently } from '../base/upload-queue.ts';
 import { languageTag } from '../i18n/index.ts';
 import { readRefusal } from './refusal.ts';
 import { bearer, renew, waitForSignIn } from './session.ts';
@@ -36,12 +37,15 @@ async function explainRefusal(response: Response): Promise<Refused> {
 
 async function send(request: Request): Promise<Response> {
   const isWrite = request.method !== 'GET';
-  let response = await trackRequest(isWrite, sendOnce(request));
+  const isFile = request.headers.get('Content-Type') === 'application/octet-stream';
+  const attempt = (): Promise<Response> =>
+    trackRequest(isWrite, isFile ? uploadPatiently(() => sendOnce(request)) : sendOnce(request));
+  let response = await attempt();
 
   // A wrong password also returns 401, but retrying it would lock the account.
   while (response.status === 401 && (await refused(response.clone())).code !== 'sign_in_failed') {
     if (!(await renew())) await waitForSignIn();
-    response = await trackRequest(isWrite, sendOnce(request));
+    response = await attempt();
   }
 
   if (!response.ok) throw await explainRefusal(response);

@@ -11,6 +11,7 @@ import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import UploadQueueNote from '../../base/parts/UploadQueueNote.vue';
 import type { Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
@@ -105,7 +106,10 @@ async function remindOrSubmit(): Promise<void> {
     </div>
     <p>{{ t(OBJECTION_TEXTS.takenNumber) }} <b>{{ createdIssue.number }}</b></p>
     <p>{{ t(describeWhatFollows('issue', sender, statement)) }}</p>
-    <p v-if="sending">{{ t(TEXTS.sendingPhotos) }}</p>
+    <template v-if="sending">
+      <p>{{ t(TEXTS.sendingPhotos) }}</p>
+      <UploadQueueNote />
+    </template>
     <template v-else>
       <template v-if="photos.length > 0">
         <p class="panel warn">{{ t(TEXTS.photoFailed) }} {{ problem?.message }}</p>

@@ -7,6 +7,7 @@ import { useForm } from '../../base/form.ts';
 import { toAddress } from '../../base/identity/identity.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import UploadQueueNote from '../../base/parts/UploadQueueNote.vue';
 import { useQuery } from '../../base/query.ts';
 import { hasSms, sendsNotices, service } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
@@ -92,6 +93,7 @@ const withdraw = (): Promise<void> =>
       <button type="button" class="button main" :disabled="retryForm.sending.value" @click="retry">
         {{ t(TEXTS.retryPhotos) }}
       </button>
+      <UploadQueueNote v-if="retryForm.sending.value" />
     </template>
     <AskedPart v-slot="{ value }" :asked="query">
       <section v-if="thing?.tag" class="card">
@@ -141,6 +143,7 @@ const withdraw = (): Promise<void> =>
           </li>
         </ul>
         <PhotoPick v-if="value.files.length < MAX_FILES" camera="environment" papers :busy="sending" @picked="add" />
+        <UploadQueueNote v-if="sending" />
         <FormProblem :problem="problem" />
         <p v-if="eraseLink" class="claim-links small">
           <a :href="eraseLink">{{ t(hasSms() ? TEXTS.toErase : TEXTS.eraseByReceipt) }}</a>

@@ -3,6 +3,7 @@
 import { onBeforeUnmount, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import UploadQueueNote from '../../base/parts/UploadQueueNote.vue';
 import { t } from '../../i18n/index.ts';
 import type { Kept } from '../parts/kept.ts';
 import { prepared } from '../parts/photo.ts';
@@ -32,5 +33,6 @@ onBeforeUnmount(() => URL.revokeObjectURL(previewUrl.value));
   <p v-else>{{ t(TEXTS.photoHint) }}</p>
   <img v-if="previewUrl" :src="previewUrl" :alt="t(TEXTS.photo)" class="taken" />
   <PhotoPick camera="user" :busy="sending" @picked="add" />
+  <UploadQueueNote />
   <FormProblem :problem="problem" />
 </template>

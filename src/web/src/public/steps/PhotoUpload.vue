@@ -2,6 +2,7 @@
 /** Uploads the photos of a form that has just arrived. If one fails, only the remaining photos are sent again. */
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import UploadQueueNote from '../../base/parts/UploadQueueNote.vue';
 import { deletePhoto, loadPhoto } from '../../base/photo-store.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import FocusedHeading from '../parts/FocusedHeading.vue';
@@ -64,5 +65,6 @@ void uploadAll();
   <template v-else>
     <FocusedHeading>{{ t(TEXTS.uploading) }}</FocusedHeading>
     <p role="status">{{ t(TEXTS.stay) }}</p>
+    <UploadQueueNote />
   </template>
 </template>
