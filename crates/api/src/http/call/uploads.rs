@@ -54,9 +54,13 @@ impl Call {
         max_bytes: usize,
         advice: Text<&str>,
     ) -> Result<Bytes, Problem> {
-        match timeout(RECEIVE_TIMEOUT, payload.to_bytes_limited(max_bytes)).await {
-            Ok(Ok(Ok(bytes))) => Ok(bytes),
-            Ok(Err(_)) => {
+        // A growing buffer would leave copies behind, which the allocator keeps for a while.
+        let length = self.header("content-length").and_then(|text| text.parse().ok());
+        let mut bytes = Vec::with_capacity(max_bytes.min(length.unwrap_or(0)));
+
+        match read_chunks(payload, max_bytes, |chunk| bytes.extend_from_slice(chunk)).await {
+            Ok(()) => Ok(bytes.into()),
+            Err(Code::TooLarge) => {
                 let max_mib = max_bytes.div_ceil(1 << 20);
                 let [zh, en] = advice;
                 let messages = [
@@ -69,8 +73,7 @@ impl Call {
                     .problem(Code::TooLarge.into())
                     .with_explanation(Some(Box::new(explanation))))
             }
-            Ok(Ok(Err(_))) => Err(self.problem(Code::BadRequest.into())),
-            Err(_) => Err(self.problem(Code::TooSlow.into())),
+            Err(code) => Err(self.problem(code.into())),
         }
     }
 
@@ -164,21 +167,31 @@ async fn discard_if_refused(
     payload: web::Payload,
     max_bytes: usize,
 ) -> Result<(UploadSlot, web::Payload), Problem> {
-    let problem = match slot {
-        Ok(slot) => return Ok((slot, payload)),
-        Err(problem) => problem,
-    };
-
-    let discard = async {
-        let mut body = pin!(BodyStream::new(payload));
-        let mut received = 0_usize;
-        while received <= max_bytes
-            && let Some(Ok(chunk)) = poll_fn(|cx| body.as_mut().poll_next(cx)).await
-        {
-            received = received.saturating_add(chunk.len());
+    match slot {
+        Ok(slot) => Ok((slot, payload)),
+        Err(problem) => {
+            // The refusal is the same if the body is too large or too slow.
+            let _ = read_chunks(payload, max_bytes, |_| ()).await;
+            Err(problem)
         }
+    }
+}
+
+/// Passes a body to `consume` as it arrives, within the limits on size and time.
+async fn read_chunks(
+    payload: web::Payload,
+    max_bytes: usize,
+    mut consume: impl FnMut(&[u8]),
+) -> Result<(), Code> {
+    let read = async {
+        let mut body = pin!(BodyStream::new(payload));
+        let mut remaining = max_bytes;
+        while let Some(chunk) = poll_fn(|cx| body.as_mut().poll_next(cx)).await {
+            let chunk = chunk.or(Err(Code::BadRequest))?;
+            remaining = remaining.checked_sub(chunk.len()).ok_or(Code::TooLarge)?;
+            consume(&chunk);
+        }
+        Ok(())
     };
-    // The refusal is the same if the client is too slow.
-    let _ = timeout(RECEIVE_TIMEOUT, discard).await;
-    Err(problem)
+    timeout(RECEIVE_TIMEOUT, read).await.unwrap_or(Err(Code::TooSlow))
 }
