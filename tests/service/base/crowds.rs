@@ -6,8 +6,10 @@ use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
 use crate::builders::claims::{of, submit};
+use crate::builders::consultations::id_number;
 use crate::builders::drafts::ROLL;
 use crate::builders::issues::{Raised, leak};
+use crate::builders::petitions::{PetitionCommunity, owner, phone_of};
 use crate::builders::{Held, Stage};
 use crate::prelude::*;
 use crate::support::database::execute;
@@ -190,6 +192,22 @@ fn new_issues_their_photos_and_the_public_list_do_not_read_the_waiting_issues() 
     let keys = ["number=", "masked_name=", "state=? AND number<"];
     assert_reads_no_flood(&steps, "issues", &keys);
     assert_reads_no_flood(&steps, "files", &["owner_id="]);
+}
+
+#[test]
+fn an_owner_without_a_vote_is_refused_a_petition_before_the_whole_roll_is_read() {
+    let server = Server::on_sqlite();
+    let community = PetitionCommunity::new(&server);
+    let roll = "楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码,手机号\n\
+        3栋,1,101,住宅,90,慕容甲,@1,13904310101\n\
+        3栋,1,102,车位,12.5,慕容乙,@2,13904310102\n";
+    let roll = roll.replace("@1", &id_number(101)).replace("@2", &id_number(102));
+    community.chair.import_roll(&community.id, roll.as_bytes());
+
+    // Reading the whole roll would now fail.
+    execute(&server, &format!("UPDATE rolls SET masked_digest = '{}';", "0".repeat(64)));
+    let petition = json!({ "kind": "recall", "text": "请召开业主大会" });
+    community.try_open(&owner(102), &phone_of(102), &petition).problem(403, "not_on_list");
 }
 
 #[test]

@@ -196,7 +196,7 @@ impl Electorate {
         version.map(|version| Self::look_up_in(ctx, list, version, wanted)).transpose()
     }
 
-    fn look_up_in(
+    pub(crate) fn look_up_in(
         ctx: &mut Context<'_>,
         list: &NamedList,
         version: &RollId,

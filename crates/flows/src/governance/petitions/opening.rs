@@ -24,6 +24,7 @@ use crate::governance::petitions::proof::{self, Claimant};
 use crate::governance::petitions::{Petition, RULES_COLUMN, erasure, signatures};
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::pass::Owner;
+use crate::owners::rolls::lookup::VoterCriteria;
 use crate::owners::{codes, rolls};
 use crate::{Context, Refusal, Result};
 
@@ -178,11 +179,18 @@ pub fn open_petition(
         check_community_limit(ctx, community_id, submitter)?;
     }
 
+    let mut list = lists::insert_draft(ctx, community_id, Purpose::Petition, content, None)?;
+    // This refusal leaves the code valid, so it must come before the whole roll is read.
+    if let Some((version, owner)) = applicant.roll_id.as_ref().zip(applicant.owner.as_ref()) {
+        let own =
+            Electorate::look_up_in(ctx, &list, version, VoterCriteria::Holder(&owner.holder))?;
+        own.find_owner(owner).ok_or(Refusal::NotOnList)?;
+    }
+
     let electorate = match &applicant.roll_id {
         Some(version) => Electorate::load(ctx, community_id, version, &[])?,
         None => Electorate::new(None, Vec::new(), declared_totals),
     };
-    let mut list = lists::insert_draft(ctx, community_id, Purpose::Petition, content, None)?;
     // Backdate the opening to tolerate clock skew between instances.
     let opens_at = ctx.now - TimeDelta::hours(1);
     let closes_at = ctx.now + TimeDelta::days(OPEN_DAYS.into());
