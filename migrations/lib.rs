@@ -108,6 +108,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (112, "public-sms-results", include_str!("0112-public-sms-results.sql")),
     (114, "first-meetings", include_str!("0114-first-meetings.sql")),
     (120, "roll-checksums", include_str!("0120-roll-checksums.sql")),
+    (123, "flood-indexes", include_str!("0123-flood-indexes.sql")),
 ];
 
 #[cfg(test)]
