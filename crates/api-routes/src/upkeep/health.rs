@@ -136,5 +136,5 @@ fn render_metrics(service: &Service) -> String {
         }
     }
 
-    metrics.render(service.pool(), service.caches())
+    metrics.render(service.pool(), service.lanes(), service.caches())
 }

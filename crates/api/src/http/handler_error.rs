@@ -31,6 +31,10 @@ impl Retryable for HandlerError {
     fn is_contention(&self) -> bool {
         matches!(self, Self::Flow(error) if error.is_contention())
     }
+
+    fn is_busy(&self) -> bool {
+        matches!(self, Self::Flow(error) if error.is_busy())
+    }
 }
 
 impl From<Error> for HandlerError {

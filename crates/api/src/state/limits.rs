@@ -25,6 +25,8 @@ const UPLOAD_KIB_PER_DAY: u32 = 200 * 1024;
 const SUBMISSIONS_PER_DAY: u32 = 10;
 /// The hourly limit and burst size for test messages, each of which costs money.
 const TEST_MESSAGES_PER_HOUR: u32 = 5;
+/// The writes per minute for which one voter or witness may use the voting lane.
+const VOTING_WRITES_PER_MINUTE: u32 = 60;
 const DAY: Duration = Duration::from_hours(24);
 
 /// The kind of request that a visitor submits to the preparatory group.
@@ -138,6 +140,7 @@ pub struct Limits {
     uploads: KeyedLimiter<IpAddr>,
     submissions: KeyedLimiter<(IpAddr, Submission)>,
     test_messages: KeyedLimiter<()>,
+    voting_writes: KeyedLimiter<String>,
 }
 
 impl fmt::Debug for Limits {
@@ -158,6 +161,7 @@ impl Limits {
                 Quota::per_hour(to_non_zero(TEST_MESSAGES_PER_HOUR)),
                 uptime,
             ),
+            voting_writes: KeyedLimiter::new(VOTING_WRITES_PER_MINUTE, uptime),
         }
     }
 
@@ -189,6 +193,11 @@ impl Limits {
     /// sent.
     pub fn allow_test_message(&self) -> bool {
         self.test_messages.try_acquire(&())
+    }
+
+    /// Counts a write by a voter or a witness. Returns whether it may use the voting lane.
+    pub(crate) fn allow_voting_write(&self, key: &str) -> bool {
+        self.voting_writes.try_acquire(&key.to_owned())
     }
 
     /// Counts a request from an account. Returns whether it is allowed.

@@ -9,6 +9,7 @@ use prometheus::{
 use yepiao_store::{Pool, TimeDelta};
 
 use crate::state::caches::Caches;
+use crate::state::lanes::{Lane, Lanes};
 
 #[derive(Debug)]
 pub struct Metrics {
@@ -18,6 +19,7 @@ pub struct Metrics {
     refusals_total: IntCounterVec,
     connections: IntGauge,
     idle_connections: IntGauge,
+    waiting_transactions: IntGaugeVec,
     messages_total: IntCounterVec,
     waiting_messages: IntGauge,
     overdue_seconds: IntGauge,
@@ -65,6 +67,13 @@ impl Metrics {
         let idle_connections = IntGauge::new(
             "yepiao_database_connections_idle",
             "Number of idle database connections.",
+        )?;
+        let waiting_transactions = IntGaugeVec::new(
+            Opts::new(
+                "yepiao_transactions_waiting",
+                "Number of transactions waiting for a connection or for SQLite's writer.",
+            ),
+            &["lane"],
         )?;
 
         let messages_total = IntCounterVec::new(
@@ -164,6 +173,7 @@ impl Metrics {
         registry.register(Box::new(refusals_total.clone()))?;
         registry.register(Box::new(connections.clone()))?;
         registry.register(Box::new(idle_connections.clone()))?;
+        registry.register(Box::new(waiting_transactions.clone()))?;
 
         Ok(Self {
             registry,
@@ -172,6 +182,7 @@ impl Metrics {
             refusals_total,
             connections,
             idle_connections,
+            waiting_transactions,
             messages_total,
             waiting_messages,
             overdue_seconds,
@@ -269,7 +280,7 @@ impl Metrics {
     }
 
     /// The metrics in Prometheus's text format.
-    pub fn render(&self, pool: &Pool, caches: &Caches) -> String {
+    pub fn render(&self, pool: &Pool, lanes: &Lanes, caches: &Caches) -> String {
         self.statements_total.inc_by(pool.take_statement_count());
         for (place, cache) in [("memory", &caches.memory), ("files", &caches.files)] {
             self.cache_bytes
@@ -280,6 +291,10 @@ impl Metrics {
         let (connections, idle) = pool.connection_counts();
         self.connections.set(connections.into());
         self.idle_connections.set(idle.into());
+        for (label, lane) in [("voting", Lane::Voting), ("other", Lane::Other)] {
+            let count = i64::try_from(lanes.count_waiting(lane)).unwrap_or(i64::MAX);
+            self.waiting_transactions.with_label_values(&[label]).set(count);
+        }
 
         let mut text = Vec::new();
         let result = TextEncoder::new().encode(&self.registry.gather(), &mut text);

@@ -4,6 +4,7 @@
 //! Requests, the scheduler and the command line all use this module, so that all of them retry.
 
 use std::convert::Infallible;
+use std::time::Instant;
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
@@ -15,6 +16,7 @@ use yepiao_flows::{Context, Error, InternalError, ResultExt as _};
 use yepiao_store::base::identity::Identity;
 use yepiao_store::{self as store, Connection, StoreError};
 
+use crate::state::lanes::Lane;
 use crate::state::service::Service;
 
 const MAX_ATTEMPTS: u8 = 4;
@@ -23,11 +25,18 @@ const MAX_ATTEMPTS: u8 = 4;
 pub trait Retryable {
     /// Whether a concurrent transaction caused the error.
     fn is_contention(&self) -> bool;
+
+    /// Whether another transaction held a lock for too long.
+    fn is_busy(&self) -> bool;
 }
 
 impl Retryable for Error {
     fn is_contention(&self) -> bool {
         self.is_conflict()
+    }
+
+    fn is_busy(&self) -> bool {
+        matches!(self, Self::Internal(InternalError::Store(StoreError::Busy)))
     }
 }
 
@@ -36,7 +45,18 @@ pub fn read<T, E>(service: &Service, job: impl Fn(&mut Context<'_>) -> Result<T,
 where
     E: Retryable + From<Error> + From<StoreError>,
 {
-    run(service, false, &job)
+    read_in(Lane::Other, service, job)
+}
+
+pub(crate) fn read_in<T, E>(
+    lane: Lane,
+    service: &Service,
+    job: impl Fn(&mut Context<'_>) -> Result<T, E>,
+) -> Result<T, E>
+where
+    E: Retryable + From<Error> + From<StoreError>,
+{
+    run(service, lane, false, &job)
 }
 
 /// Runs a flow that changes data. Either all of its changes are stored or none.
@@ -47,10 +67,18 @@ pub fn write<T, E>(
 where
     E: Retryable + From<Error> + From<StoreError>,
 {
-    // Queue before taking a connection, so that waiting writers do not use up the connections that
-    // readers need.
-    let _permit = service.wait_to_write()?;
-    run(service, true, &job)
+    write_in(Lane::Other, service, job)
+}
+
+pub(crate) fn write_in<T, E>(
+    lane: Lane,
+    service: &Service,
+    job: impl Fn(&mut Context<'_>) -> Result<T, E>,
+) -> Result<T, E>
+where
+    E: Retryable + From<Error> + From<StoreError>,
+{
+    run(service, lane, true, &job)
 }
 
 /// The outcome of a dry run. Always returned as an error, so that the transaction is rolled back.
@@ -62,6 +90,10 @@ enum DryRunOutcome<T, E> {
 impl<T, E: Retryable> Retryable for DryRunOutcome<T, E> {
     fn is_contention(&self) -> bool {
         matches!(self, Self::Failed(error) if error.is_contention())
+    }
+
+    fn is_busy(&self) -> bool {
+        matches!(self, Self::Failed(error) if error.is_busy())
     }
 }
 
@@ -96,6 +128,7 @@ where
 
 fn run<T, E>(
     service: &Service,
+    lane: Lane,
     is_write: bool,
     job: &dyn Fn(&mut Context<'_>) -> Result<T, E>,
 ) -> Result<T, E>
@@ -103,7 +136,9 @@ where
     E: Retryable + From<Error> + From<StoreError>,
 {
     let mut value = None;
-    run_with_retries(service, is_write, &mut |ctx| job(ctx).map(|output| value = Some(output)))?;
+    run_with_retries(service, lane, is_write, &mut |ctx| {
+        job(ctx).map(|output| value = Some(output))
+    })?;
     value.ok_or_else(|| {
         Error::from(InternalError::Bug("a transaction ended without a result")).into()
     })
@@ -113,12 +148,18 @@ where
 /// again for each flow.
 fn run_with_retries<E>(
     service: &Service,
+    lane: Lane,
     is_write: bool,
     job: &mut dyn FnMut(&mut Context<'_>) -> Result<(), E>,
 ) -> Result<(), E>
 where
     E: Retryable + From<Error> + From<StoreError>,
 {
+    let start = Instant::now();
+    let _permits = service.lanes().enter(lane, is_write)?;
+    // The lanes cannot order a row's lock, or a write by another process, so a voter tries again.
+    let may_keep_waiting = || lane == Lane::Voting && start.elapsed() < service.lanes().patience();
+
     let mut attempts = 1;
     loop {
         let mut rng = new_rng(service)?;
@@ -143,6 +184,7 @@ where
                 service.metrics().record_retry();
                 attempts = attempts.saturating_add(1);
             }
+            Err(error) if error.is_busy() && may_keep_waiting() => {}
             result => return result,
         }
     }

@@ -27,9 +27,9 @@ impl SmsUnavailable {
         }
 
         let outage = call
-            .query_anonymous_value(|ctx| {
+            .look_up_value(Box::new(|ctx| {
                 Ok(sms_health::read_outage(ctx, sms_health::Audience::Public)?)
-            })
+            }))
             .await?;
         Ok(sms.are_codes_unavailable(code_use, &outage).then_some(Self::Outage))
     }

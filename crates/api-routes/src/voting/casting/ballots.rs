@@ -133,7 +133,7 @@ async fn cast_ballot(
 async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     let tracker = path.tracker.replace('-', "+").replace('_', "/");
-    call.query_anonymous(move |ctx| {
+    call.look_up(move |ctx| {
         let digest = Digest::from_base64(&tracker).ok_or(Code::NotFound)?;
         expiry::check_not_erased(ctx, poll.poll_id())?;
         yepiao_flows::voting::log::check_may_sign(ctx, poll.poll_id())?;

@@ -89,7 +89,7 @@ struct Entry {
 )]
 async fn show_checkpoint(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
-    call.query_anonymous(move |ctx| {
+    call.look_up(move |ctx| {
         let head = log::head(ctx, poll.poll_id())?;
         let note = reply::raw(head.sign(ctx, &poll.checkpoint_signer)?.to_string());
         // Caches must revalidate each time, because an older checkpoint does not include a ballot
@@ -117,7 +117,7 @@ fn prove_inclusion(
     path: PathParams<PublicPollPath>,
     query: QueryParams<InclusionQuery>,
 ) -> PendingAnswer {
-    call.query_anonymous(move |ctx| {
+    call.look_up(move |ctx| {
         let (leaf, proof) = log::prove_inclusion(ctx, &path.poll, query.index, query.size)?;
         let proof = proof.iter().map(ToString::to_string).collect();
         reply::json(200, &Proof { leaf: Some(leaf.to_string()), proof })

@@ -8,11 +8,11 @@ use yepiao_api::{
     Answer, Body, Call, Code, PathParams, Public, PublicPollPath, Rfc3339, Router, add_routes,
     to_rfc3339,
 };
-use yepiao_flows::Refusal;
 use yepiao_flows::voting::casting::official::{self, IdentifiedPerson};
+use yepiao_flows::{Context, Refusal};
 use zeroize::Zeroizing;
 
-use crate::voting::casting::sessions::SessionBody;
+use crate::voting::casting::sessions::{SessionBody, write_in_session};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
@@ -67,14 +67,16 @@ async fn refer_to_service(
     body: Body<SessionBody>,
 ) -> Answer {
     let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
-    let poll = call.casting_poll(&path.poll).await?;
+    // A poll that is unknown or not open is reported first.
+    call.casting_poll(&path.poll).await?;
     if !call.service().identity_service().is_configured() {
         return Err(call.problem(Refusal::LevelNotAllowed.into()));
     }
 
-    let session_reference = call
-        .write_anonymous_value(move |ctx| Ok(official::create_reference(ctx, &poll, &session)?))
-        .await?;
+    let session_reference = write_in_session(&call, &path.poll, session, |ctx, poll, session| {
+        Ok(official::create_reference(ctx, poll, session)?)
+    });
+    let session_reference = session_reference.await?;
     let url = call.service().identity_service().url(&session_reference.reference);
     let url = url.ok_or_else(|| call.problem(Code::Internal.into()))?;
 
@@ -114,7 +116,11 @@ async fn report_person(call: Call, body: Body<IdentityReport>) -> Answer {
 
     let IdentityReport { reference, name, last_four } =
         body.read().map_err(|failure| call.problem(failure))?;
-    call.write_anonymous_value(move |ctx| {
+
+    // The signature has already proved who is calling.
+    let key = reference.clone();
+    let identify = move |_: &mut Context<'_>| Ok(key.clone());
+    call.write_for_voter(identify, move |ctx| {
         let person = IdentifiedPerson { reference: &reference, name: &name, last_four: &last_four };
         Ok(official::handle_report(ctx, &person)?)
     })

@@ -5,8 +5,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::sms::SmsUnavailable;
-use yepiao_api::{Answer, Body, Call, Public, Router, add_routes};
+use yepiao_api::{Answer, Body, Call, Public, Result, Router, add_routes};
 use yepiao_assembly::message::set::CodeUse;
+use yepiao_flows::Context;
 use yepiao_flows::voting::casting::remote::{self, ReleaseInput};
 use zeroize::Zeroizing;
 
@@ -17,6 +18,11 @@ pub(super) fn routes(router: &mut Router) {
         request_code: Public,
         release_credential: Public,
     });
+}
+
+/// Returns the lookup that identifies a voter by the serial that was sent to them.
+fn identify_by(serial: Zeroizing<String>) -> impl Fn(&mut Context<'_>) -> Result<String> {
+    move |ctx| Ok(remote::find_slip_id(ctx, &serial)?.into())
 }
 
 /// A slip sent by SMS.
@@ -78,8 +84,10 @@ async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
     call.check_attempt_limit()?;
     let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
     let SentSlip { serial } = body.read().map_err(|failure| call.problem(failure))?;
-    let (sent_code, phone) =
-        call.write_anonymous_value(move |ctx| Ok(remote::send_code(ctx, &serial)?)).await?;
+    let sent = call.write_for_voter(identify_by(serial.clone()), move |ctx| {
+        Ok(remote::send_code(ctx, &serial)?)
+    });
+    let (sent_code, phone) = sent.await?;
     Ok(reply::send(
         reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable))
             .map_err(|failure| call.problem(failure))?,
@@ -103,7 +111,7 @@ async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer
     let CredentialRequest { serial, challenge, code, last_four } =
         body.read().map_err(|failure| call.problem(failure))?;
 
-    let result = call.write_anonymous_value(move |ctx| {
+    let result = call.write_for_voter(identify_by(serial.clone()), move |ctx| {
         let entry = ReleaseInput { challenge: &challenge, code: &code, last_four: &last_four };
         Ok(remote::release(ctx, &serial, &entry)?)
     });

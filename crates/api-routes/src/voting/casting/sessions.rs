@@ -1,8 +1,10 @@
 //! Voting sessions: the steps from presenting a slip to receiving the token for casting a ballot.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::problem::{Code, refusal_code};
+use yepiao_api::http::problem::{Code, Problem, refusal_code};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
@@ -19,7 +21,7 @@ use yepiao_election::rules::{Identification, Revote};
 use yepiao_flows::Context;
 use yepiao_flows::owners::codes::SentCode;
 use yepiao_flows::voting::casting::session::{IdentifiedVoter, PossessionProofInput};
-use yepiao_flows::voting::casting::{self, advance_check, factor, session};
+use yepiao_flows::voting::casting::{self, CastingPoll, advance_check, factor, session};
 use yepiao_store::TimeDelta;
 use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
@@ -297,6 +299,42 @@ fn parse_possession_proof(
     Ok(PossessionProofInput { web_origin, credential, nonce, proof: Proof { challenge, response } })
 }
 
+/// Runs a write for a caller who claims to have a slip's credential.
+async fn write_with_proof<T: Send + 'static>(
+    call: &Call,
+    poll: &PollId,
+    claim: PossessionProofInput,
+    job: impl Fn(&mut Context<'_>, &CastingPoll, &PossessionProofInput) -> Result<T> + Send + 'static,
+) -> Result<T, Problem> {
+    let poll = call.casting_poll(poll).await?;
+    let claim = Arc::new(claim);
+
+    let poll_copy = poll.clone();
+    let claim_copy = claim.clone();
+    let identify = move |ctx: &mut Context<'_>| {
+        session::check_possession(ctx, &poll_copy, &claim_copy)?;
+        Ok(claim_copy.credential.to_string())
+    };
+    call.write_for_voter(identify, move |ctx| job(ctx, &poll, &claim)).await
+}
+
+/// Runs a write for a caller who has sent a voting session's secret.
+pub(super) async fn write_in_session<T: Send + 'static>(
+    call: &Call,
+    poll: &PollId,
+    secret: Zeroizing<String>,
+    job: impl Fn(&mut Context<'_>, &CastingPoll, &str) -> Result<T> + Send + 'static,
+) -> Result<T, Problem> {
+    let poll = call.casting_poll(poll).await?;
+
+    let poll_copy = poll.clone();
+    let secret_copy = secret.clone();
+    let identify = move |ctx: &mut Context<'_>| {
+        Ok(session::load_active_session(ctx, &poll_copy, &secret_copy)?.credential)
+    };
+    call.write_for_voter(identify, move |ctx| job(ctx, &poll, &secret)).await
+}
+
 fn token_response(call: &Call, poll: &PollId, voter: IdentifiedVoter) -> Answer {
     let now = call.service().now();
     let level = voter.level;
@@ -326,7 +364,7 @@ fn token_response(call: &Call, poll: &PollId, voter: IdentifiedVoter) -> Answer 
 )]
 async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
-    call.query_anonymous(move |ctx| {
+    call.look_up(move |ctx| {
         let casting::Challenge { nonce, expires_at } =
             casting::create_challenge(ctx, poll.poll_id());
         reply::json(201, &Challenge { nonce, expires_at: to_rfc3339(expires_at) })
@@ -357,12 +395,11 @@ async fn begin_session(
     let claim = parse_possession_proof(&call, &credential, nonce, &proof)
         .map_err(|failure| call.problem(failure))?;
 
-    let poll = call.casting_poll(&path.poll).await?;
-    let job = move |ctx: &mut Context<'_>| {
+    let started = write_with_proof(&call, &path.poll, claim, move |ctx, poll, claim| {
         let release = release.as_ref().map(|release| release.as_str());
-        Ok(session::begin(ctx, &poll, &claim, &serial, release)?)
-    };
-    let started = call.write_anonymous_value(job).await?;
+        Ok(session::begin(ctx, poll, claim, &serial, release)?)
+    });
+    let started = started.await?;
 
     // Offer `official` only if a real-name service is configured.
     let is_available = |level: &&Identification| {
@@ -416,10 +453,11 @@ async fn send_code(
     body: Body<SessionBody>,
 ) -> Answer {
     let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
-    let poll = call.casting_poll(&path.poll).await?;
     let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
-    let (sent_code, phone) =
-        call.write_anonymous_value(move |ctx| Ok(factor::send_code(ctx, &poll, &session)?)).await?;
+    let sent = write_in_session(&call, &path.poll, session, |ctx, poll, session| {
+        Ok(factor::send_code(ctx, poll, session)?)
+    });
+    let (sent_code, phone) = sent.await?;
     Ok(reply::send(
         reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable))
             .map_err(|failure| call.problem(failure))?,
@@ -446,17 +484,15 @@ async fn confirm_code(
 ) -> Answer {
     let SecondFactor { session, level, challenge, typed: input } =
         body.read().map_err(|failure| call.problem(failure))?;
-    let poll = call.casting_poll(&path.poll).await?;
-    let poll_id = poll.poll_id().to_owned();
 
-    let voter = call.write_anonymous_value(move |ctx| {
+    let voter = write_in_session(&call, &path.poll, session, move |ctx, poll, session| {
         Ok(match level {
-            Level::Sms => factor::confirm_code(ctx, &poll, &session, &challenge, &input)?,
-            Level::Digits => factor::confirm_id_digits(ctx, &poll, &session, &input)?,
+            Level::Sms => factor::confirm_code(ctx, poll, session, &challenge, &input)?,
+            Level::Digits => factor::confirm_id_digits(ctx, poll, session, &input)?,
         })
     });
     let voter = voter.await?.map_err(|refusal| call.problem(refusal.into()))?;
-    token_response(&call, &poll_id, voter)
+    token_response(&call, &path.poll, voter)
 }
 
 /// Confirm the voter's identity with an in-person check made in advance.
@@ -477,9 +513,8 @@ async fn use_check(
     body: Body<CheckedPasses>,
 ) -> Answer {
     let CheckedPasses { session, passes } = body.read().map_err(|failure| call.problem(failure))?;
-    let poll = call.casting_poll(&path.poll).await?;
-    let voter = call.write_anonymous_value(move |ctx| {
-        Ok(advance_check::identify_voter(ctx, &poll, &session, &passes)?)
+    let voter = write_in_session(&call, &path.poll, session, move |ctx, poll, session| {
+        Ok(advance_check::identify_voter(ctx, poll, session, &passes)?)
     });
     token_response(&call, &path.poll, voter.await?)
 }
@@ -503,10 +538,8 @@ async fn renew_token(call: Call, path: PathParams<PublicPollPath>, body: Body<Re
     let claim = parse_possession_proof(&call, &credential, nonce, &proof)
         .map_err(|failure| call.problem(failure))?;
 
-    let poll = call.casting_poll(&path.poll).await?;
-    let poll_id = poll.poll_id().to_owned();
-    let voter = call
-        .write_anonymous_value(move |ctx| Ok(session::renew(ctx, &poll, &claim, &session)?))
-        .await?;
-    token_response(&call, &poll_id, voter)
+    let voter = write_with_proof(&call, &path.poll, claim, move |ctx, poll, claim| {
+        Ok(session::renew(ctx, poll, claim, &session)?)
+    });
+    token_response(&call, &path.poll, voter.await?)
 }

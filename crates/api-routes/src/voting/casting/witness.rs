@@ -65,7 +65,7 @@ async fn look_up_voter(
     path: PathParams<PollPath>,
     body: Body<Attestation>,
 ) -> Answer {
-    let result = call.write_value(move |ctx, access| {
+    let result = call.write_as_witness(move |ctx, access| {
         let Attestation { serial, pairing } = body.read()?;
         Ok(witness::look_up(ctx, access, &path.poll, &serial, &pairing)?)
     });
@@ -99,7 +99,7 @@ async fn attest_voter(
     path: PathParams<PollPath>,
     body: Body<Attestation>,
 ) -> Answer {
-    let result = call.write_value(move |ctx, access| {
+    let result = call.write_as_witness(move |ctx, access| {
         let Attestation { serial, pairing } = body.read()?;
         Ok(witness::confirm(ctx, access, &path.poll, &serial, &pairing)?)
     });

@@ -264,11 +264,13 @@ async fn download_file(call: Call, path: PathParams<OpeningFilePath>) -> Answer 
         None => true,
     };
 
-    call.query_anonymous(move |ctx| {
+    // The voting page needs these two files. The others can be large.
+    let is_for_voting = ["election.json", "opening.json"].contains(&path.file.as_str());
+    let read = move |ctx: &mut Context<'_>| {
         polls::load_public(ctx, &path.poll)?;
         let response =
             reply::raw(opening::file(ctx, &path.poll, &path.file)?.ok_or(Error::NotFound)?);
         Ok(if is_public { reply::with_one_minute_cache(response) } else { response })
-    })
-    .await
+    };
+    if is_for_voting { call.look_up(read).await } else { call.query_anonymous(read).await }
 }

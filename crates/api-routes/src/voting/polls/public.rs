@@ -137,7 +137,7 @@ fn list_polls(
     ))
 )]
 fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
-    call.query_anonymous(move |ctx| {
+    call.look_up(move |ctx| {
         let (mut poll, community) = polls::load_public(ctx, &path.poll)?;
         if polls::hides_candidate_details(ctx, &poll)? {
             poll.strip_candidate_details()?;

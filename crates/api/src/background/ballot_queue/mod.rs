@@ -36,6 +36,7 @@ use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::http::problem::Code;
+use crate::state::lanes::{Lane, OpenRead};
 use crate::state::limits::Uptime;
 use crate::state::service::Service;
 use crate::state::transaction;
@@ -155,7 +156,9 @@ impl BallotQueue {
             return Ok(open_poll);
         }
         let service = self.shared.service.clone();
-        web::block(move || load_poll(&service, &poll)).await.unwrap_or(Err(Code::Busy.into()))
+        let load = move || load_poll(&service, &poll);
+        let loaded = self.shared.service.lanes().run_for_anybody(OpenRead::PollLoad, load).await;
+        loaded.unwrap_or(Err(Code::Busy.into()))
     }
 
     /// Casts a ballot and returns the signed receipt. Sending the same ballot again is harmless,
@@ -191,7 +194,7 @@ impl BallotQueue {
 fn load_poll(service: &Service, poll: &PollId) -> Result<Arc<CastingPoll>> {
     let load = || -> Result<CastingPoll, Error> {
         let _slot = service.caches().poll_loads.wait();
-        let loaded = transaction::read(service, |ctx| casting::load(ctx, poll))?;
+        let loaded = transaction::read_in(Lane::Voting, service, |ctx| casting::load(ctx, poll))?;
         service.metrics().record_load("poll");
         Ok(loaded)
     };

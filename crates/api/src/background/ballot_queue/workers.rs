@@ -19,8 +19,9 @@ use crate::background::ballot_queue::queue::Batching;
 use crate::background::ballot_queue::{BallotJob, SharedState};
 use crate::http::handler_error::HandlerError;
 use crate::http::problem::Code;
+use crate::state::lanes::Lane;
 use crate::state::service::Service;
-use crate::state::transaction;
+use crate::state::transaction::{self, Retryable as _};
 
 /// Larger batches gain little and delay the first ballot. Waiting helps because each batch, however
 /// small, costs a transaction and a weighted sum.
@@ -116,7 +117,7 @@ pub(super) fn run_checker(shared: &SharedState) {
     let target_len =
         || if shared.in_flight.count() >= BUSY_THRESHOLD { CHECK_BATCHING.max_items } else { 1 };
     let precheck = |batches: &[PollBatch]| {
-        transaction::read(&shared.service, |ctx| precheck_ballots(ctx, batches))
+        transaction::read_in(Lane::Voting, &shared.service, |ctx| precheck_ballots(ctx, batches))
     };
 
     while let Some(groups) = shared.check_queue.take_batch(CHECK_BATCHING, target_len) {
@@ -247,7 +248,7 @@ pub(super) fn run_poll_writer(shared: &SharedState) {
     while let Some((reservation, jobs)) = shared.locked_queue.take_poll(WRITE_BATCHING.max_items) {
         // A frozen instance may hold locks on hundreds of logs. Waiting for each in turn would
         // delay the unaffected polls queued behind them.
-        let has_waited = reservation.since.elapsed() >= shared.service.pool().timeout();
+        let has_waited = reservation.since.elapsed() >= shared.service.lanes().patience();
         let skipped = write_ballots(
             shared,
             vec![jobs],
@@ -276,10 +277,11 @@ fn write_ballots(
     let service = &shared.service;
     let commit = |batches: &[PollBatch]| {
         let ballots: Vec<_> = batches.iter().map(PollBatch::to_ballots).collect();
-        let (committed, sequence) = transaction::write(service, |ctx| -> Result<_, Error> {
+        let append = |ctx: &mut Context<'_>| -> Result<_, Error> {
             let committed = cast::commit_batches(ctx, &ballots, locking)?;
             Ok((committed, shared.write_sequence.fetch_add(1, Ordering::SeqCst)))
-        })?;
+        };
+        let (committed, sequence) = transaction::write_in(Lane::Voting, service, append)?;
 
         if committed.iter().any(Option::is_some) {
             service.metrics().record_ballot_commit();
@@ -338,9 +340,8 @@ pub(super) fn run_notifier(shared: &SharedState) {
     {
         deferred_since =
             defer_notifications(deferred_since, shared.in_flight.count(), Instant::now());
-        match deferred_since {
-            Some(_) => wake_notifier(shared),
-            None => notify_pending_voters(&shared.service),
+        if deferred_since.is_some() || notify_pending_voters(&shared.service) {
+            wake_notifier(shared);
         }
     }
 }
@@ -356,16 +357,19 @@ fn defer_notifications(
         .then_some(since)
 }
 
-pub(in crate::background) fn notify_pending_voters(service: &Service) {
+/// Returns whether to try again, because other writes were in the way.
+pub(in crate::background) fn notify_pending_voters(service: &Service) -> bool {
     loop {
         match transaction::write(service, |ctx| {
             cast::send_cast_notifications(ctx, NOTIFY_BATCH_SIZE)
         }) {
             Ok(true) => {}
+            Err(error) if error.is_busy() => return true,
             Err(Error::Internal(fault)) => {
-                return tracing::error!(%fault, "voters could not be told");
+                tracing::error!(%fault, "voters could not be told");
+                return false;
             }
-            Ok(false) | Err(_) => return,
+            Ok(false) | Err(_) => return false,
         }
     }
 }

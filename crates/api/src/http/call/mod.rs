@@ -11,6 +11,7 @@ mod responses;
 mod staff;
 mod transactions;
 mod uploads;
+mod voting;
 
 use std::any::Any;
 use std::future::{Ready, ready};

@@ -117,6 +117,24 @@ impl<G: 'static> StaffCall<G> {
         self.run_signed_in(true, self.guard(job)).await
     }
 
+    /// Like [`Self::write_value`], for a witness who confirms a voter's identity. See
+    /// [`Call::write_for_voter`].
+    pub async fn write_as_witness<T, F>(&self, job: F) -> Result<T, Problem>
+    where
+        T: Send + 'static,
+        F: Fn(&mut Context<'_>, &G) -> Result<T> + Send + 'static,
+    {
+        let check_access = self.guard(|_, _| Ok(()));
+        let identify: CallerFlow<String> = Box::new(move |ctx, caller| {
+            check_access(ctx, caller)?;
+            Ok(caller.account.to_string())
+        });
+
+        let identify = self.authenticate(true, identify).await?;
+        let job = self.authenticate(true, self.guard(job)).await?;
+        self.write_for_voter(identify, job).await
+    }
+
     /// Runs a query and returns a value, for handlers whose further work should not hold a database
     /// connection.
     pub async fn query_value<T, F>(&self, job: F) -> Result<T, Problem>

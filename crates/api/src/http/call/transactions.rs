@@ -15,7 +15,7 @@ use crate::state::transaction;
 
 /// The work that a handler runs in a transaction. It is boxed so that the pool, transaction and
 /// retry code is compiled only once.
-type Flow<T> = Box<dyn Fn(&mut Context<'_>) -> Result<T> + Send>;
+pub(super) type Flow<T> = Box<dyn Fn(&mut Context<'_>) -> Result<T> + Send>;
 
 /// Like [`Flow`], for a signed-in caller.
 pub(super) type CallerFlow<T> = Box<dyn Fn(&mut Context<'_>, &Caller) -> Result<T> + Send>;
@@ -166,7 +166,7 @@ impl Call {
         self.run_transaction(is_write, job).await
     }
 
-    async fn run_transaction<T: Send + 'static>(
+    pub(super) async fn run_transaction<T: Send + 'static>(
         &self,
         is_write: bool,
         job: Flow<T>,
@@ -187,7 +187,7 @@ impl Call {
     }
 
     /// Returns a flow that checks the request's credential and then runs `job` for its account.
-    async fn authenticate<T: 'static>(
+    pub(super) async fn authenticate<T: 'static>(
         &self,
         is_write: bool,
         job: CallerFlow<T>,

@@ -17,6 +17,7 @@ use yepiao_store::{TextEnum, TimeDelta};
 
 use crate::background::failures::{self, Subject};
 use crate::outside::gateway::{Gateway, Way, outcome_label, reports};
+use crate::state::lanes::Lane;
 use crate::state::service::Service;
 use crate::state::transaction;
 
@@ -184,7 +185,8 @@ impl<'s> Dispatcher<'s> {
             return Ok(None);
         }
 
-        let claimed = transaction::write(service, |ctx| {
+        // Voters wait for their codes. There is only one such transaction at a time.
+        let claimed = transaction::write_in(Lane::Voting, service, |ctx| {
             for (message, result) in &self.finished {
                 sending::record_result(ctx, message, result)?;
             }

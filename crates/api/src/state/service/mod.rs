@@ -19,7 +19,7 @@ use yepiao_flows::base::budgets;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::failed_jobs::FailedJobs;
 use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
-use yepiao_store::{Connection, Pool, StoreError, Timestamp};
+use yepiao_store::{Connection, Pool, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::background::backups::BackupFolder;
@@ -33,6 +33,7 @@ use crate::render::site::Site;
 use crate::state::caches::Caches;
 use crate::state::clock::Clock;
 use crate::state::guide::Guide;
+use crate::state::lanes::Lanes;
 use crate::state::limits::Limits;
 use crate::state::metrics::Metrics;
 use crate::state::shortcut::Shortcut;
@@ -40,7 +41,6 @@ use crate::state::simulation::SeededRngs;
 use crate::state::token::TokenService;
 use crate::state::tour::Tour;
 use crate::state::uploads::Uploads;
-use crate::state::write_queue::{WritePermit, WriteQueue};
 use crate::{AlertWebhook, StampAuthority};
 
 /// The scheduler's interval in the demo. See [`Service::polling_interval`].
@@ -51,9 +51,7 @@ const DEMO_POLLING_INTERVAL: Duration = Duration::from_millis(150);
 pub struct Service {
     database_url: String,
     pool: Pool,
-    /// The queue of writers. It is used only with SQLite, because PostgreSQL allows concurrent
-    /// writers.
-    write_queue: Option<WriteQueue>,
+    lanes: Lanes,
     replication: Replication,
     written_heads: WrittenHeads,
     clock: Clock,
@@ -335,12 +333,8 @@ impl Service {
         self.password_cost
     }
 
-    /// Waits until this thread may write.
-    pub(crate) fn wait_to_write(&self) -> Result<Option<WritePermit<'_>>, StoreError> {
-        self.write_queue
-            .as_ref()
-            .map(|queue| queue.wait(self.pool.timeout()).ok_or(StoreError::Busy))
-            .transpose()
+    pub const fn lanes(&self) -> &Lanes {
+        &self.lanes
     }
 
     pub const fn vault(&self) -> &Vault {

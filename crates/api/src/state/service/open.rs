@@ -26,6 +26,7 @@ use crate::render::site::Site;
 use crate::state::caches::Caches;
 use crate::state::clock::{Clock, Time};
 use crate::state::keys::Keys;
+use crate::state::lanes::Lanes;
 use crate::state::limits::{Limits, Rates, Uptime};
 use crate::state::metrics::Metrics;
 use crate::state::service::Service;
@@ -34,10 +35,9 @@ use crate::state::start_fault::StartFault;
 use crate::state::token::TokenService;
 use crate::state::uploads::Uploads;
 use crate::state::urls;
-use crate::state::write_queue::WriteQueue;
 
 /// How long a request waits for the database. After that, the request is refused, and the client
-/// can retry.
+/// can retry. Voters [wait longer](Lanes::patience).
 const DB_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The database timeout with a movable clock. It is longer because tests and the demo share their
@@ -139,6 +139,8 @@ impl Service {
             _ => store::Durability::Full,
         };
         let pool = Pool::open(&settings.database, settings.connections, timeout, durability)?;
+        let lanes = Lanes::new(&pool, store::sqlite_path(&settings.database).is_some())
+            .map_err(|error| StartFault::Machine(error.to_string()))?;
 
         // Only tests get cheap hashing. `serve` uses `Keys::Text` and the demo uses `Time::Demo`,
         // so both hash at full cost outside a simulation.
@@ -149,9 +151,9 @@ impl Service {
         };
 
         let service = Self {
-            write_queue: store::sqlite_path(&settings.database).map(|_| WriteQueue::default()),
             database_url: settings.database,
             pool,
+            lanes,
             replication,
             written_heads: WrittenHeads::default(),
             limits: Limits::new(settings.rates, &Uptime::of(&clock)),

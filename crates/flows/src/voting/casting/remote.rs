@@ -99,6 +99,11 @@ fn find(ctx: &mut Context<'_>, serial: &str) -> Result<SentSlip> {
     Ok(SentSlip { slip: slip.id, poll, community: community.id, voter })
 }
 
+/// The id of the slip with this serial, if it can be used now.
+pub fn find_slip_id(ctx: &mut Context<'_>, serial: &str) -> Result<SlipId> {
+    Ok(find(ctx, serial)?.slip)
+}
+
 impl SentSlip {
     /// Binds codes to the slip, so that codes sent for an old slip do not apply to its replacement.
     fn code_scope(&self) -> CodeScope<'_> {

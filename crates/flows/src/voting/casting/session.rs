@@ -134,6 +134,16 @@ fn verify_possession(
     poll: &CastingPoll,
     input: &PossessionProofInput,
 ) -> Result<()> {
+    check_possession(ctx, poll, input)?;
+    challenge::consume_nonce(ctx, &input.nonce)
+}
+
+/// Checks a proof of possession. Writes nothing.
+pub fn check_possession(
+    ctx: &mut Context<'_>,
+    poll: &CastingPoll,
+    input: &PossessionProofInput,
+) -> Result<()> {
     if poll.is_paper_only {
         return Err(Refusal::PaperOnly.into());
     }
@@ -155,10 +165,7 @@ fn verify_possession(
         || slip_origins::list(ctx.conn, poll.poll_id())?
             .iter()
             .any(|origin| *origin != input.web_origin && is_valid_for(origin));
-    if !is_proven {
-        return Err(Refusal::NotProven.into());
-    }
-    challenge::consume_nonce(ctx, &input.nonce)
+    if is_proven { Ok(()) } else { Err(Refusal::NotProven.into()) }
 }
 
 /// Starts a session. If the slip was replaced, the error says so. This is safe, because a caller
@@ -300,7 +307,7 @@ pub(super) fn pairing_digest(ctx: &Context<'_>, session: &CastSessionId, pairing
 }
 
 /// The session with this secret, if it has not ended and its slip is not void.
-pub(super) fn load_active_session(
+pub fn load_active_session(
     ctx: &mut Context<'_>,
     poll: &CastingPoll,
     secret: &str,
