@@ -7,6 +7,7 @@ use yepiao_api::Result;
 use yepiao_api::http::problem::Code;
 use yepiao_flows::accounts::audit::Action;
 use yepiao_flows::accounts::communities;
+use yepiao_flows::base::cache::LoadSlots;
 use yepiao_flows::{CommunityAccess, Context, Error};
 
 use crate::list::query::{ListQuery, Selection, invalid_param};
@@ -17,6 +18,9 @@ const BATCH_SIZE: usize = 2000;
 /// Maximum number of rows in a spreadsheet. No community has this many flats, but an audit log can
 /// have more entries.
 const MAX_EXPORT_ROWS: usize = 100_000;
+
+/// Limits how many whole lists are in memory for sorting or export.
+static WHOLE_LISTS: LoadSlots = LoadSlots::new(2);
 
 /// Reads the rows that match a query.
 pub(crate) struct ListReader<R> {
@@ -143,6 +147,7 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
     where
         P: FnMut(&mut Context<'_>, [String; N], i64) -> Result<Vec<R>>,
     {
+        let _slot = WHOLE_LISTS.wait();
         let order = self.selection.order;
         let mut rows = Vec::new();
         self.for_each(ctx, key_to_array(None)?, BATCH_SIZE, |row| {

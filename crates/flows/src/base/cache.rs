@@ -115,7 +115,7 @@ impl Cache {
             let value = load()?;
             should_promote =
                 self.load_count.fetch_add(1, Ordering::Relaxed).is_multiple_of(LOADS_PER_PROMOTION);
-            Ok::<_, E>(self.to_entry(value))
+            Ok::<_, E>(self.to_entry(Arc::new(value)))
         })?;
 
         if should_promote {
@@ -127,6 +127,11 @@ impl Cache {
     }
 
     pub fn insert<T: Cached>(&self, name: &str, value: T) {
+        self.insert_shared(name, Arc::new(value));
+    }
+
+    /// Like [`Self::insert`], for a value that the caller goes on using.
+    pub fn insert_shared<T: Cached>(&self, name: &str, value: Arc<T>) {
         self.entries.insert(to_key::<T>(name), self.to_entry(value));
     }
 
@@ -142,12 +147,9 @@ impl Cache {
         self.entries.weight()
     }
 
-    fn to_entry<T: Cached>(&self, value: T) -> Entry {
+    fn to_entry<T: Cached>(&self, value: Arc<T>) -> Entry {
         let bytes = u64::try_from(value.size_in_bytes()).unwrap_or(u64::MAX);
-        Entry {
-            value: Arc::new(value),
-            bytes: bytes.min(self.max_entry_bytes).max(self.min_entry_bytes),
-        }
+        Entry { value, bytes: bytes.min(self.max_entry_bytes).max(self.min_entry_bytes) }
     }
 }
 

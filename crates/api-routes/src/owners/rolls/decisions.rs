@@ -6,16 +6,16 @@ use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::serde_name;
 use yepiao_api::{
-    Access, Answer, Body, CommunityPath, HandlerError, NO_BODY, PathParams, PendingAnswer, Result,
-    Router, StaffCall, add_routes,
+    Access, Answer, Body, CommunityPath, HandlerError, NO_BODY, PathParams, Result, Router,
+    StaffCall, add_routes,
 };
 use yepiao_assembly::roll_import::{self, Field, RowCode, RowPosition};
 use yepiao_flows::owners::rolls::decide;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{FieldError, Permission, Refusal};
+use yepiao_flows::{Error, FieldError, Permission, Refusal};
 use yepiao_store::ids::ImportId;
 
-use crate::owners::rolls::imports::ImportPath;
+use crate::owners::rolls::imports::{ImportPath, load_import};
 use crate::owners::rolls::views::ColumnMapping;
 
 /// Path parameters of a decision.
@@ -131,6 +131,23 @@ pub(super) enum CheckedChange<T> {
 }
 
 impl<T> CheckedChange<T> {
+    /// Keeps a refusal for the write transaction, which may find a stored reply to send instead.
+    pub(super) fn new(result: Result<T, Error>) -> Result<Self> {
+        match result {
+            Err(Error::Refused(refusal)) => Ok(Self::Refused(refusal)),
+            result => Ok(Self::Valid(result?)),
+        }
+    }
+
+    /// Returns the checked change, or else the outcome of the steps that would have followed.
+    pub(super) fn into_valid<Next>(self) -> Result<T, CheckedChange<Next>> {
+        match self {
+            Self::Valid(value) => Ok(value),
+            Self::Refused(refusal) => Err(CheckedChange::Refused(refusal)),
+            Self::Unchecked => Err(CheckedChange::Unchecked),
+        }
+    }
+
     pub(super) fn get(&self) -> Result<&T> {
         match self {
             Self::Valid(value) => Ok(value),
@@ -152,6 +169,14 @@ where
     T: Send + 'static,
     F: FnOnce(ImportDraft, decide::DecisionOrigin) -> Result<T> + Send + 'static,
 {
+    let id = path.import.clone();
+    let current =
+        call.query_value(move |ctx, access| Ok(import::find_open_version(ctx, access, &id)?));
+    if current.await?.is_none_or(|current| version.ok() != Some(current)) {
+        return Ok(CheckedChange::Unchecked);
+    }
+
+    call.reserve_memory().await?;
     let loaded_import = call.query_value(move |ctx, access| {
         let (_, draft) = import::load(ctx, access, &path.import)?;
         let origin = decide::DecisionOrigin {
@@ -268,19 +293,22 @@ async fn decide_row(
     params(CommunityPath, DecisionPath, ("If-Match" = String, Header, description = "The latest ETag")),
     responses((status = 204, description = "Undone", headers(("ETag" = String))))
 )]
-fn undo_decision(call: StaffCall, path: PathParams<DecisionPath>) -> PendingAnswer {
+async fn undo_decision(call: StaffCall, path: PathParams<DecisionPath>) -> Answer {
     let version = call.if_match_version();
+    let (_, draft) = load_import(&call, path.import.clone()).await?;
+
     call.write(NO_BODY, move |ctx, access| {
-        let (_, Some(draft)) = import::load(ctx, access, &path.import)? else {
+        let Some(draft) = &draft else {
             // As on the other routes, report a missing version before reporting that the import has
             // ended.
             version?;
             return Err(Refusal::ImportEnded.into());
         };
 
-        decide::find_decisions(&draft, &path.decision)?;
+        decide::find_decisions(draft, &path.decision)?;
         let version = version?;
-        decide::undo_decision(ctx, access, &path.import, version, &draft, &path.decision)?;
+        decide::undo_decision(ctx, access, &path.import, version, draft, &path.decision)?;
         Ok(reply::with_version(reply::no_content(), version.saturating_add(1)))
     })
+    .await
 }

@@ -1,16 +1,21 @@
 //! The changes that an import would make to the roll.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::problem::Problem;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::RollChange;
 use yepiao_api::{
-    Access, Answer, Page, PageQuery, PathParams, QueryParams, Router, StaffCall, add_routes,
-    parse_cursor_key,
+    Access, Answer, Page, PageQuery, PathParams, QueryParams, Result, Router, StaffCall,
+    add_routes, parse_cursor_key,
 };
 use yepiao_election::roll::Change;
+use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
-use yepiao_flows::owners::rolls::import_changes::{compare_with_latest, predict_import};
+use yepiao_flows::owners::rolls::effects::Effects;
+use yepiao_flows::owners::rolls::import_changes::{self, PreviewedImport};
 use yepiao_flows::{FieldError, Permission, Refusal};
 
 use crate::owners::rolls::imports::ImportPath;
@@ -104,63 +109,96 @@ async fn list_import_changes(
     path: PathParams<ImportPath>,
     query: QueryParams<ChangesQuery>,
 ) -> Answer {
-    let (draft, preview) = load_preview(&call, path.clone()).await?;
-    call.query(move |ctx, access| {
+    let query = query.into_inner();
+    let import_path = path.clone();
+    let found = call.query_value(move |ctx, access| {
+        let cached = import_changes::find_cached(ctx, access, &import_path.import)?;
+        Ok((cached, Selection::parse(&query)?))
+    });
+    let (cached, selection) = found.await?;
+
+    let diff = match cached {
+        Some(diff) => diff,
+        None => compare(&call, path.into_inner()).await?,
+    };
+    call.to_response(build_page(&diff, &selection))
+}
+
+/// The part of an import's changes that a request asks for.
+struct Selection {
+    kind: Option<String>,
+    offset: usize,
+    limit: i64,
+}
+
+impl Selection {
+    fn parse(query: &ChangesQuery) -> Result<Self> {
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
-        let offset: usize = parse_cursor_key(&after, 0)?;
-        let kind_filter = query.kind.as_deref();
-        if kind_filter
-            .is_some_and(|kind_filter| !["added", "removed", "changed"].contains(&kind_filter))
-        {
+        let offset = parse_cursor_key(&after, 0)?;
+
+        let kind = query.kind.clone();
+        if kind.as_deref().is_some_and(|kind| !["added", "removed", "changed"].contains(&kind)) {
             return Err(Refusal::Field { field: "kind", reason: FieldError::Unknown }.into());
         }
+        Ok(Self { kind, offset, limit })
+    }
+}
 
-        let diff = compare_with_latest(ctx, access, &preview, draft.counting)?;
-        let count = |kind_filter| {
-            diff.changes.iter().filter(|change| change_kind(change) == kind_filter).count()
-        };
-        let added = count("added");
-        let removed = count("removed");
-        let changed = count("changed");
+async fn compare(
+    call: &StaffCall,
+    path: ImportPath,
+) -> Result<Arc<import_changes::ImportChanges>, Problem> {
+    call.reserve_memory().await?;
 
-        let mut predict = |keep_others| match diff
-            .base
-            .as_ref()
-            .filter(|_| kind_filter.is_none() && after.is_empty())
-        {
-            Some(base) => predict_import(ctx, base, &preview, draft.counting, keep_others),
-            None => Ok(None),
-        };
-        let effects = predict(false)?.map(RollEffects::from);
-        let effects_keeping_others =
-            if removed > 0 { predict(true)?.map(RollEffects::from) } else { None };
+    // Another request may have done the work while this one waited.
+    let id = path.import.clone();
+    let cached =
+        call.query_value(move |ctx, access| Ok(import_changes::find_cached(ctx, access, &id)?));
+    if let Some(diff) = cached.await? {
+        return Ok(diff);
+    }
 
-        let max_rows = usize::try_from(limit).unwrap_or(0);
-        let filtered_changes = diff.changes.into_iter().filter(|change| {
-            kind_filter.is_none_or(|kind_filter| change_kind(change) == kind_filter)
-        });
-        let records = filtered_changes.enumerate().skip(offset).take(max_rows).collect();
-        let key = |(position, _): &(usize, Change)| [position.saturating_add(1).to_string()];
-        let page = Page::new(records, limit, key, |(_, change)| RollChange::from(change));
+    let (draft, preview) = load_preview(call, path.clone()).await?;
+    let import = PreviewedImport {
+        id: path.import,
+        version: draft.version,
+        counting: draft.counting,
+        preview,
+    };
+    drop(draft);
+    call.query_value(move |ctx, access| Ok(import_changes::compare(ctx, access, &import)?)).await
+}
 
-        let base = diff.base.map(|base| base.id.into());
-        let units_before = diff.units_before;
-        reply::json(
-            200,
-            &ImportChanges {
-                base,
-                units_before,
-                added,
-                removed,
-                changed,
-                effects,
-                effects_keeping_others,
-                warnings: diff.kept_units.iter().map(ImportWarning::from).collect(),
-                page,
-            },
-        )
-    })
-    .await
+fn build_page(diff: &import_changes::ImportChanges, selection: &Selection) -> Result<Reply> {
+    let changes = &diff.changes.0;
+    let count = |kind| changes.iter().filter(|change| change_kind(change) == kind).count();
+
+    let kind = selection.kind.as_deref();
+    let selected =
+        changes.iter().filter(|change| kind.is_none_or(|kind| change_kind(change) == kind));
+    let max_rows = usize::try_from(selection.limit).unwrap_or(0);
+    let records = selected.enumerate().skip(selection.offset).take(max_rows).collect();
+    let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];
+    let page =
+        Page::new(records, selection.limit, key, |(_, change)| RollChange::from(change.clone()));
+
+    let shows_effects = kind.is_none() && selection.offset == 0;
+    let to_view =
+        |effects: Option<Effects>| effects.filter(|_| shows_effects).map(RollEffects::from);
+    reply::json(
+        200,
+        &ImportChanges {
+            base: diff.base().map(ToString::to_string),
+            units_before: diff.units_before,
+            added: count("added"),
+            removed: count("removed"),
+            changed: count("changed"),
+            effects: to_view(diff.effects),
+            effects_keeping_others: to_view(diff.effects_keeping_others),
+            warnings: diff.kept_units.iter().map(ImportWarning::from).collect(),
+            page,
+        },
+    )
 }

@@ -17,18 +17,16 @@ use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
-use yepiao_flows::owners::rolls::complete::{
-    CheckedImport, CompletedImport, PreparedImport, ReplaceOptions,
-};
+use yepiao_flows::owners::rolls::complete::{CompletedImport, PreparedImport, ReplaceOptions};
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::owners::rolls::{complete, upload};
-use yepiao_flows::{Error, Permission, Refusal};
+use yepiao_flows::{Permission, Refusal};
 use yepiao_store::TextEnum;
 use yepiao_store::ids::{CommunityId, ImportId, RollId};
 use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
-use crate::owners::rolls::decisions::CheckedChange;
+use crate::owners::rolls::decisions::{CheckedChange, check_change};
 use crate::owners::rolls::versions::RollVersion;
 use crate::owners::rolls::views::{ColumnMapping, ImportWarning, Sheet};
 
@@ -302,17 +300,28 @@ pub(super) async fn start_import(
     payload: web::Payload,
     read: impl FnOnce(&[u8]) -> Result<upload::File> + Send + 'static,
 ) -> Answer {
-    call.check_access().await?;
+    let saved_mapping = call.query_value(|ctx, access| {
+        let allowed = upload::check_may_begin(ctx, access);
+        CheckedChange::new(allowed.and_then(|()| upload::load_saved_mapping(ctx, access)))
+    });
+    let saved_mapping = saved_mapping.await?;
 
+    // A file that will be refused is received but not parsed. The write needs its bytes to
+    // recognise a repeated request.
     let bytes = call.receive_file(payload, roll_import::MAX_FILE).await?;
-    let content = bytes.clone();
-    let file = call
-        .run_computation(move || read(&content))
-        .await?
-        .map_err(|failure| call.problem(failure))?;
+    let file = match saved_mapping.into_valid() {
+        Ok(saved_mapping) => {
+            call.reserve_memory().await?;
+            let content = bytes.clone();
+            let pack = move || -> Result<_> { Ok(read(&content)?.pack(saved_mapping)?) };
+            let packed = call.run_computation(pack).await?;
+            CheckedChange::Valid(packed.map_err(|failure| call.problem(failure))?)
+        }
+        Err(refused) => refused,
+    };
 
     call.write(bytes, move |ctx, access| {
-        let row = upload::begin(ctx, access, &file)?;
+        let row = upload::begin(ctx, access, file.get()?)?;
 
         let version = row.version;
         let location = format!("/api/v1/communities/{}/roll/imports/{}", path.community, row.id);
@@ -320,6 +329,26 @@ pub(super) async fn start_import(
         Ok(reply::with_header(response, "Location", location))
     })
     .await
+}
+
+/// Loads an import. If it is open, the request first reserves the memory for its file.
+pub(super) async fn load_import(
+    call: &StaffCall,
+    id: ImportId,
+) -> Result<(Import, Option<ImportDraft>), Problem> {
+    let id_copy = id.clone();
+    let version =
+        call.query_value(move |ctx, access| Ok(import::find_open_version(ctx, access, &id_copy)?));
+    if version.await?.is_some() {
+        call.reserve_memory().await?;
+    }
+    call.query_value(move |ctx, access| Ok(import::load(ctx, access, &id)?)).await
+}
+
+/// Like [`load_import`], but refuses an import that has ended.
+pub(super) async fn load_draft(call: &StaffCall, id: ImportId) -> Result<ImportDraft, Problem> {
+    let (_, draft) = load_import(call, id).await?;
+    draft.ok_or_else(|| call.problem(Refusal::ImportEnded.into()))
 }
 
 /// List a community's roll imports.
@@ -368,9 +397,7 @@ fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer 
     ))
 )]
 async fn show_import(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
-    let loaded_import =
-        call.query_value(move |ctx, access| Ok(import::load(ctx, access, &path.import)?));
-    let (row, draft) = loaded_import.await?;
+    let (row, draft) = load_import(&call, path.into_inner().import).await?;
 
     let response = call.run_computation(move || -> Result<Reply> {
         let preview = match &draft {
@@ -419,14 +446,7 @@ async fn complete_import(
     body: Body<CompleteImportBody>,
 ) -> Answer {
     let version = call.if_match_version();
-    let path_copy = path.clone();
-    let request = body.clone();
-    let checked = super::decisions::check_change(&call, path_copy, version, move |draft, _| {
-        let CompleteImportBody { parking_as_area, .. } = request.read()?;
-        Ok(complete::check_import(draft, parking_as_area)?)
-    });
-
-    let prepared = Arc::new(prepare_import(&call, &path, &body, checked.await?).await?);
+    let prepared = Arc::new(prepare_import(&call, &path, version, &body).await?);
     let has_changed_phones = write_row_batches(&call, &path, version, &prepared).await?;
 
     call.write(body.raw_bytes(), move |ctx, access| {
@@ -460,40 +480,49 @@ async fn complete_import(
     .await
 }
 
-/// Prepares the data that will be written for a checked import. It only reads, so it does not block
-/// other writers.
+/// Checks an import, beginning with what needs no look at its rows, and prepares the data that will
+/// be written. It only reads, so it does not block other writers.
 async fn prepare_import(
     call: &StaffCall,
     path: &ImportPath,
+    version: Result<i64, Code>,
     body: &Body<CompleteImportBody>,
-    checked: CheckedChange<CheckedImport>,
 ) -> Result<CheckedChange<PreparedImport>, Problem> {
-    let checked = match checked {
-        CheckedChange::Valid(checked) => checked,
-        CheckedChange::Refused(refusal) => return Ok(CheckedChange::Refused(refusal)),
-        CheckedChange::Unchecked => return Ok(CheckedChange::Unchecked),
+    let request = body.read().ok();
+    let parking_as_area = request.as_ref().and_then(|request| request.parking_as_area);
+    let options = request.map(|request| {
+        Arc::new(ReplaceOptions {
+            overwritten_version_id: request.over,
+            keep_other_units: request.keep_others,
+            max_removed_units: request.most_removed,
+            overwritten_units: request.overwrite.into_iter().map(Into::into).collect(),
+        })
+    });
+
+    let id = path.import.clone();
+    let allowed = call.query_value(move |ctx, access| {
+        let is_open = import::find_open_version(ctx, access, &id)?.is_some();
+        let Some(options) = options.clone().filter(|_| is_open) else {
+            return Ok(CheckedChange::Unchecked);
+        };
+        CheckedChange::new(complete::check_may_replace(ctx, access, &id, &options).map(|_| options))
+    });
+    let options = match allowed.await?.into_valid() {
+        Ok(options) => options,
+        Err(refused) => return Ok(refused),
     };
 
-    let path = path.clone();
-    let body = body.clone();
+    let checked = check_change(call, path.clone(), version, move |draft, _| {
+        Ok(complete::check_import(draft, parking_as_area)?)
+    });
+    let checked = match checked.await?.into_valid() {
+        Ok(checked) => checked,
+        Err(refused) => return Ok(refused),
+    };
+
+    let id = path.import.clone();
     call.query_value(move |ctx, access| {
-        let CompleteImportBody {
-            over: overwrites,
-            keep_others,
-            most_removed: max_removed,
-            overwrite,
-            ..
-        } = body.read()?;
-        let options = ReplaceOptions {
-            overwritten_version_id: overwrites,
-            keep_other_units: keep_others,
-            max_removed_units: max_removed,
-            overwritten_units: overwrite.into_iter().map(Into::into).collect(),
-        };
-        match complete::prepare_import(ctx, access, &path.import, &options, &checked) {
-            Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),
-            prepared => Ok(CheckedChange::Valid(prepared?)),
-        }
+        CheckedChange::new(complete::prepare_import(ctx, access, &id, &options, &checked))
     })
     .await
 }

@@ -14,7 +14,7 @@ use yepiao_flows::{Permission, ResultExt as _};
 
 use crate::owners::rolls::causes::BulkDecisionResult;
 use crate::owners::rolls::decisions::check_change;
-use crate::owners::rolls::imports::ImportPath;
+use crate::owners::rolls::imports::{ImportPath, load_draft};
 use crate::owners::rolls::rows::rows_with_cause;
 
 /// Query parameters that select the rows for the workbook.
@@ -58,10 +58,7 @@ async fn download_questions(
     path: PathParams<ImportPath>,
     query: QueryParams<QuestionsQuery>,
 ) -> Answer {
-    let import_path = path.clone();
-    let draft = call
-        .query_value(move |ctx, access| Ok(import::load_draft(ctx, access, &import_path.import)?));
-    let draft = draft.await?;
+    let draft = load_draft(&call, path.import.clone()).await?;
 
     let workbook = call.run_computation(move || {
         let preview = draft.preview()?;

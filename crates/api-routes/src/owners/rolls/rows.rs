@@ -16,7 +16,7 @@ use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::{FieldError, Permission, Refusal};
 
-use crate::owners::rolls::imports::ImportPath;
+use crate::owners::rolls::imports::{ImportPath, load_draft};
 use crate::owners::rolls::names::{NameMasker, respond_with_names};
 use crate::owners::rolls::views::{self, DecisionView};
 
@@ -156,9 +156,7 @@ pub(super) async fn load_preview(
     call: &StaffCall,
     path: ImportPath,
 ) -> Result<(ImportDraft, Preview), Problem> {
-    let draft =
-        call.query_value(move |ctx, access| Ok(import::load_draft(ctx, access, &path.import)?));
-    let draft = draft.await?;
+    let draft = load_draft(call, path.import).await?;
     let result =
         call.run_computation(move || draft.preview().map(|preview| (draft, preview))).await?;
     result.map_err(|refusal| call.problem(refusal.into()))
@@ -352,14 +350,7 @@ async fn show_row(
     path: PathParams<ImportPath>,
     body: Body<RowSelector>,
 ) -> Answer {
-    let import_path = path.clone();
-    let draft = call
-        .query_value(move |ctx, access| Ok(import::load_draft(ctx, access, &import_path.import)?));
-    let draft = draft.await?;
-
-    let result =
-        call.run_computation(move || draft.preview().map(|preview| (draft, preview))).await?;
-    let (draft, preview) = result.map_err(|refusal| call.problem(refusal.into()))?;
+    let (draft, preview) = load_preview(&call, path.clone()).await?;
 
     call.write(body.raw_bytes(), move |ctx, access| {
         let RowSelector { table, line } = body.read()?;

@@ -6,6 +6,7 @@
 //! 422). This way, callers learn nothing about objects that they cannot access.
 
 mod authentication;
+mod memory;
 mod passwords;
 mod responses;
 mod staff;
@@ -14,9 +15,11 @@ mod uploads;
 mod voting;
 
 use std::any::Any;
+use std::cell::OnceCell;
 use std::future::{Ready, ready};
 use std::net::IpAddr;
 use std::pin::Pin;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use actix_web::dev::Payload;
@@ -31,6 +34,7 @@ use yepiao_flows::voting::casting;
 use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
 
+pub(crate) use self::memory::ReservationQueue;
 pub use self::staff::StaffCall;
 use crate::Result;
 use crate::background::ballot_queue::BallotQueue;
@@ -59,6 +63,7 @@ pub struct Call {
     request: HttpRequest,
     bearer_token: Option<String>,
     idempotency_key: Result<Option<String>, Code>,
+    reservation: Rc<OnceCell<memory::Reservation>>,
 }
 
 impl FromRequest for Call {
@@ -76,6 +81,7 @@ impl FromRequest for Call {
             request: request.clone(),
             bearer_token: read_bearer_token(headers).map(str::to_owned),
             idempotency_key: parse_idempotency_key(headers),
+            reservation: Rc::default(),
         }))
     }
 }
@@ -239,6 +245,14 @@ impl Call {
         T: Send + 'static,
         F: FnOnce() -> T + Send + 'static,
     {
+        if let Some(reservation) = self.reservation.get().cloned() {
+            let job = move || {
+                let _reservation = reservation;
+                job()
+            };
+            return self.wait_for(job).await;
+        }
+
         let Ok(_permit) = self.service.memory_permits().acquire().await else {
             return Err(self.problem(Code::Busy.into()));
         };

@@ -172,7 +172,10 @@ impl Call {
         job: Flow<T>,
     ) -> Result<T, Problem> {
         let service = self.service.clone();
+        // The job goes on if the client disconnects.
+        let reservation = self.reservation.get().cloned();
         let result = run_blocking(move || {
+            let _reservation = reservation;
             if is_write {
                 transaction::write(&service, job)
             } else {

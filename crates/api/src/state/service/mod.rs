@@ -25,6 +25,7 @@ use zeroize::Zeroizing;
 use crate::background::backups::BackupFolder;
 use crate::background::checks::report_cache::ReportCache;
 use crate::background::on_demand::OnDemandJobs;
+use crate::http::call::ReservationQueue;
 use crate::http::cors::AllowedOrigins;
 use crate::outside::gateway::{ProviderSettings, SmsError, SmsSender};
 use crate::outside::identity::IdentityService;
@@ -52,6 +53,7 @@ pub struct Service {
     database_url: String,
     pool: Pool,
     lanes: Lanes,
+    reservation_queue: ReservationQueue,
     replication: Replication,
     written_heads: WrittenHeads,
     clock: Clock,
@@ -75,7 +77,7 @@ pub struct Service {
     uploads: Uploads,
     budget_limits: budgets::Limits,
     image_permits: Semaphore,
-    memory_permits: Semaphore,
+    memory_permits: Arc<Semaphore>,
     backup_folder: Option<BackupFolder>,
     https_ca_file: Option<PathBuf>,
     reports: ReportCache,
@@ -337,6 +339,10 @@ impl Service {
         &self.lanes
     }
 
+    pub(crate) const fn reservation_queue(&self) -> &ReservationQueue {
+        &self.reservation_queue
+    }
+
     pub const fn vault(&self) -> &Vault {
         &self.vault
     }
@@ -406,7 +412,7 @@ impl Service {
 
     /// The memory budget for unpacking and parsing. One permit is 256 MiB, the limit for one
     /// spreadsheet or picture.
-    pub(crate) const fn memory_permits(&self) -> &Semaphore {
+    pub(crate) const fn memory_permits(&self) -> &Arc<Semaphore> {
         &self.memory_permits
     }
 

@@ -18,6 +18,7 @@ use yepiao_store::{self as store, Connection, Pool};
 use crate::background::checks::report_cache::ReportCache;
 use crate::background::on_demand::OnDemandJobs;
 use crate::background::schedule;
+use crate::http::call::ReservationQueue;
 use crate::http::cors::AllowedOrigins;
 use crate::outside::gateway::{Sms, SmsSender};
 use crate::outside::identity::IdentityService;
@@ -154,6 +155,7 @@ impl Service {
             database_url: settings.database,
             pool,
             lanes,
+            reservation_queue: ReservationQueue::default(),
             replication,
             written_heads: WrittenHeads::default(),
             limits: Limits::new(settings.rates, &Uptime::of(&clock)),
@@ -176,7 +178,7 @@ impl Service {
             uploads: Uploads::default(),
             budget_limits: budgets::Limits::DEFAULT,
             image_permits: Semaphore::new(1),
-            memory_permits: Semaphore::new(2),
+            memory_permits: Arc::new(Semaphore::new(2)),
             backup_folder: None,
             https_ca_file: None,
             reports: ReportCache::default(),

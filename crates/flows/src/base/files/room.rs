@@ -27,7 +27,8 @@ const DISK_BYTES_PER_BYTE: u64 = 3;
 /// How much of its community's quota an upload may fill.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Allowance {
-    /// Visitors may fill 90% of the quota, so that they cannot block staff uploads.
+    /// Visitors, and imports by API tokens, may fill 90% of the quota, so that they cannot block
+    /// staff uploads.
     Visitor,
     Staff,
     /// Exempt from the quota, with space reserved that other communities' files cannot use. A poll

@@ -21,8 +21,8 @@ use crate::owners::rolls::create::{
 use crate::owners::rolls::identities::carry_identities;
 use crate::owners::rolls::import::ImportDraft;
 use crate::owners::rolls::kept::{KeptUnit, carry_changes};
-use crate::owners::rolls::omitted;
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
+use crate::owners::rolls::{omitted, token_limits};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// A checked import, ready to become a version.
@@ -139,12 +139,31 @@ pub(super) fn carry_decisions(
     carry_changes(ctx, base, units, phones, overwritten)
 }
 
-/// Computes the next version of the roll from a checked import. Writes nothing.
+/// Refuses an open import that cannot be completed now, whatever its rows are. Returns the version
+/// that it would replace.
 ///
 /// A file replaces the whole roll. Changes made since its upload, such as a corrected unit, would
 /// be lost, and an owner could lose their vote. The import is therefore refused if the roll has
 /// changed since the upload, unless the caller has checked the newest version and passes it in
 /// [`ReplaceOptions::overwritten_version_id`].
+pub fn check_may_replace(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ImportId,
+    options: &ReplaceOptions,
+) -> Result<Option<Version>> {
+    token_limits::check_no_poll_is_running(ctx, access.community())?;
+
+    let previous = latest(ctx, access.community())?;
+    let base_at_upload = roll_import::base_version_id(ctx.conn, id)?;
+    let expected = options.overwritten_version_id.as_ref().or(base_at_upload.as_ref());
+    if previous.as_ref().map(|previous| &previous.id) != expected {
+        return Err(Refusal::RollMoved.into());
+    }
+    Ok(previous)
+}
+
+/// Computes the next version of the roll from a checked import. Writes nothing.
 pub fn prepare_import(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -153,12 +172,8 @@ pub fn prepare_import(
     checked: &CheckedImport,
 ) -> Result<PreparedImport> {
     let community = access.community();
-    let previous = latest(ctx, community)?;
-    let base_at_upload = roll_import::base_version_id(ctx.conn, id)?;
+    let previous = check_may_replace(ctx, access, id, options)?;
     let base = previous.as_ref().map(|previous| previous.id.clone());
-    if base.as_ref() != options.overwritten_version_id.as_ref().or(base_at_upload.as_ref()) {
-        return Err(Refusal::RollMoved.into());
-    }
 
     let preview = &checked.preview;
     let mut phones = collect_phones(ctx, community, &preview.taken);

@@ -10,6 +10,7 @@ use crate::owners::rolls::registrations;
 use crate::owners::rolls::version::{Version, compute_holder_keys};
 use crate::{Context, Refusal, Result, reactions};
 
+#[derive(Clone, Copy)]
 pub struct Effects {
     /// The number of responses to open surveys and recorded votes that would stop counting.
     pub lapsing_lines: u64,

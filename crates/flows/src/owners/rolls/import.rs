@@ -20,7 +20,7 @@ pub(super) const CELLS_COLUMN: &str = "roll_imports.cells";
 /// Column in which the decisions are encrypted.
 pub(super) const DECISIONS_COLUMN: &str = "roll_imports.decisions";
 /// Database column that holds the file's column mapping, as JSON.
-const MAPPING_COLUMN: &str = "roll_imports.mapping";
+pub(super) const MAPPING_COLUMN: &str = "roll_imports.mapping";
 
 /// A decision about a row, together with who made it, when and why.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -121,15 +121,6 @@ pub fn load(
     Ok((import, Some(draft)))
 }
 
-/// Loads an open import. Fails with [`Refusal::ImportEnded`] if it was completed or discarded.
-pub fn load_draft(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    id: &ImportId,
-) -> Result<ImportDraft> {
-    Ok(load(ctx, access, id)?.1.ok_or(Refusal::ImportEnded)?)
-}
-
 pub(super) fn counting_rule_and_today(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -139,6 +130,17 @@ pub(super) fn counting_rule_and_today(
     Ok((counting, communities::local_date(&community, ctx.now)?))
 }
 
+/// The import's version, or `None` if it has ended. Unlike [`load`], this does not read the file.
+pub fn find_open_version(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ImportId,
+) -> Result<Option<i64>> {
+    let (state, version) =
+        roll_import::state_and_version(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
+    Ok((state == ImportStatus::Open).then_some(version))
+}
+
 /// Refuses if the import is no longer open or was changed since `version`.
 pub fn check_open(
     ctx: &mut Context<'_>,
@@ -146,13 +148,8 @@ pub fn check_open(
     id: &ImportId,
     version: i64,
 ) -> Result<()> {
-    match roll_import::state_and_version(ctx.conn, access.community(), id)?
-        .ok_or(Error::NotFound)?
-    {
-        (state, _) if state != ImportStatus::Open => Err(Refusal::ImportEnded.into()),
-        (_, current) if current != version => Err(Refusal::Stale.into()),
-        _ => Ok(()),
-    }
+    let current = find_open_version(ctx, access, id)?.ok_or(Refusal::ImportEnded)?;
+    if current == version { Ok(()) } else { Err(Refusal::Stale.into()) }
 }
 
 /// A page of the community's imports, oldest first.

@@ -2,23 +2,31 @@
 
 use serde_json::Value;
 use yepiao_assembly::roll_import::{
-    self, Book, Field, ImportRefusal, Mapping, describe_missing_columns, recognise,
+    self, Book, Bound, Field, ImportRefusal, Mapping, describe_missing_columns, recognise,
 };
 use yepiao_crypto::hash::Digest;
 use yepiao_store::TimeDelta;
 use yepiao_store::ids::ImportId;
 use yepiao_store::owners::roll_import::{self as stored_import, Import, ImportStatus};
+use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::column;
 use crate::base::files::room::{self, Allowance};
-use crate::owners::rolls::import::{CELLS_COLUMN, DECISIONS_COLUMN, counting_rule_and_today};
+use crate::owners::rolls::import::{
+    CELLS_COLUMN, DECISIONS_COLUMN, MAPPING_COLUMN, counting_rule_and_today,
+};
 use crate::owners::rolls::version::latest;
 use crate::{
     CommunityAccess, Context, Error, Explanation, Refusal, Result, ResultExt as _, StorageLocation,
 };
 
 const MAX_OPEN_IMPORTS: usize = 20;
+/// An API token stops sooner, so that it cannot keep staff from starting an import.
+const MAX_OPEN_IMPORTS_FOR_TOKENS: usize = 10;
+/// The cells are written in one transaction, and a small workbook can repeat a long text in every
+/// one of them.
+const MAX_STORED_BYTES: usize = 48 << 20;
 /// Maximum age of an open import. Older ones are discarded when the next import starts.
 const MAX_IMPORT_AGE: TimeDelta = TimeDelta::days(30);
 
@@ -38,6 +46,9 @@ enum Source {
 /// Reads a file. Slow, so it is called without a database connection.
 pub fn read(bytes: &[u8]) -> Result<File> {
     let mut workbook = roll_import::read(bytes).map_err(Refusal::RollFile)?;
+    let lines = workbook.sheets.iter().flat_map(|sheet| &sheet.lines);
+    check_size(lines.flat_map(|line| &line.cells).map(|cell| cell.text.len()).sum())?;
+
     workbook.accept_without_ids();
     check_columns(&workbook)?;
     Ok(File { digest: Digest::of(bytes), workbook, source: Source::Spreadsheet })
@@ -67,37 +78,88 @@ fn check_columns(workbook: &Book) -> Result<()> {
     Ok(())
 }
 
-/// Starts an import, using the column mapping saved from the community's earlier files.
-pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, file: &File) -> Result<Import> {
-    let community = access.community();
-    discard_expired_imports(ctx, access)?;
-    if stored_import::open_ids(ctx.conn, community)?.len() >= MAX_OPEN_IMPORTS {
+/// A file that is ready to be stored.
+pub struct PackedFile {
+    digest: Digest,
+    cells: Zeroizing<Vec<u8>>,
+    mapping: Mapping,
+}
+
+impl File {
+    /// Prepares the file for [`begin`]. Slow, so it is called without a database connection.
+    pub fn pack(self, saved_mapping: Mapping) -> Result<PackedFile> {
+        let cells = self.workbook.to_bytes().or_corrupt(CELLS_COLUMN)?;
+        check_size(cells.len())?;
+
+        // The saved mapping corrects the headings of spreadsheets. It must not change what a
+        // labelled value means, or make a file unreadable.
+        let applies =
+            self.source == Source::Spreadsheet && recognise(&self.workbook, &saved_mapping).is_ok();
+        let mapping = if applies { saved_mapping } else { Mapping::default() };
+        Ok(PackedFile { digest: self.digest, cells, mapping })
+    }
+}
+
+fn check_size(bytes: usize) -> Result<()> {
+    if bytes <= MAX_STORED_BYTES {
+        return Ok(());
+    }
+
+    let max_mib = MAX_STORED_BYTES >> 20;
+    let messages = [
+        format!(
+            "文件里的文字超过 {max_mib} MiB；请只把名册复制到一份新的 Excel 或 WPS 表格里再上传"
+        ),
+        format!(
+            "This file has more than {max_mib} MiB of text. Copy only the roll into a new workbook and upload that"
+        ),
+    ];
+    Err(Error::Explained(
+        Refusal::RollFile(ImportRefusal::TooLarge(Bound::Unpacked)),
+        Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
+    ))
+}
+
+/// The column mapping that was saved from the community's earlier files.
+pub fn load_saved_mapping(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Mapping> {
+    match stored_import::saved_mapping(ctx.conn, access.community())? {
+        Some(json) => Ok(column::from_json("roll_mappings.mapping", &json)?),
+        None => Ok(Mapping::default()),
+    }
+}
+
+/// Refuses if the caller cannot start an import now, whatever the file. Writes nothing.
+pub fn check_may_begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
+    let cutoff = ctx.now - MAX_IMPORT_AGE;
+    let open = stored_import::list_open_imports(ctx.conn, access.community())?;
+    let max = if ctx.api_token.is_some() { MAX_OPEN_IMPORTS_FOR_TOKENS } else { MAX_OPEN_IMPORTS };
+    if open.iter().filter(|(_, begun_at)| *begun_at >= cutoff).count() >= max {
         return Err(Refusal::TooManyImports.into());
     }
+
     // Check the community's time zone and rule set now, so that the error does not first appear
     // when the import is opened.
-    counting_rule_and_today(ctx, access)?;
+    counting_rule_and_today(ctx, access).map(drop)
+}
 
-    let saved_json =
-        stored_import::saved_mapping(ctx.conn, community)?.unwrap_or_else(|| "{}".into());
-    let saved_mapping: Mapping = column::from_json("roll_mappings.mapping", &saved_json)?;
-    // The saved mapping corrects the headings of spreadsheets. It must not change what a labelled
-    // value means, or make a file unreadable.
-    let applies =
-        file.source == Source::Spreadsheet && recognise(&file.workbook, &saved_mapping).is_ok();
-    let mapping = if applies { saved_json } else { "{}".into() };
+/// Starts an import.
+pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, file: &PackedFile) -> Result<Import> {
+    let community = access.community();
+    check_may_begin(ctx, access)?;
+    discard_expired_imports(ctx, access)?;
+
+    let allowance = if ctx.api_token.is_some() { Allowance::Visitor } else { Allowance::Staff };
+    room::check(ctx, community, file.cells.len(), allowance)?;
 
     let base_id = latest(ctx, community)?.map(|latest| latest.id);
     let id: ImportId = ctx.new_id();
-    let cells = file.workbook.to_bytes().or_corrupt(CELLS_COLUMN)?;
-    room::check(ctx, community, cells.len(), Allowance::Staff)?;
     let import = Import {
         version: 1,
         community_id: community.to_owned(),
         state: ImportStatus::Open,
         file_digest: file.digest.to_string(),
-        mapping,
-        cells: Some(ctx.vault.seal(ctx.rng, StorageLocation(CELLS_COLUMN, &id), &cells)?),
+        mapping: column::to_json(MAPPING_COLUMN, &file.mapping)?,
+        cells: Some(ctx.vault.seal(ctx.rng, StorageLocation(CELLS_COLUMN, &id), &file.cells)?),
         decisions: Some(ctx.vault.seal(ctx.rng, StorageLocation(DECISIONS_COLUMN, &id), b"[]")?),
         roll_id: None,
         begun_by: access.caller().account.clone(),
