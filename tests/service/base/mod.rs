@@ -1,5 +1,6 @@
 //! Tests that apply to all routes: access, privacy, lists, pages and the OpenAPI document.
 
+mod beside_voting;
 mod cors;
 mod crowds;
 mod deadlocks;

@@ -3,6 +3,7 @@
 mod claims;
 mod decisions;
 mod flat_sync;
+mod import_limits;
 mod json_rows;
 mod large;
 mod messages;

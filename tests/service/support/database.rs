@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use diesel::connection::SimpleConnection as _;
+use diesel::connection::SimpleConnection;
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
 use crate::support::server::Server;
@@ -27,6 +27,17 @@ pub(crate) fn execute(server: &Server, statements: &str) {
             connection.batch_execute(&format!("BEGIN; {statements} COMMIT;")).unwrap();
         }
     }
+}
+
+/// Begins a transaction with this statement. Its locks are held until the connection is dropped.
+pub(crate) fn hold_lock(server: &Server, statement: &str) -> Box<dyn SimpleConnection> {
+    let (mut connection, begin): (Box<dyn SimpleConnection>, _) =
+        match server.database().strip_prefix("sqlite:") {
+            Some(path) => (Box::new(connect_sqlite(path)), "BEGIN IMMEDIATE"),
+            None => (Box::new(PgConnection::establish(server.database()).unwrap()), "BEGIN"),
+        };
+    connection.batch_execute(&format!("{begin}; {statement}")).unwrap();
+    connection
 }
 
 /// Counts the rows of `TABLE WHERE …`.

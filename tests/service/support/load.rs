@@ -26,6 +26,10 @@ impl RawRequest {
             body.len()
         ))
     }
+
+    pub(crate) fn as_bytes(&self) -> &[u8] {
+        self.0.as_bytes()
+    }
 }
 
 /// A keep-alive connection, like a browser's.
@@ -42,7 +46,7 @@ impl Connection {
 
     /// Sends the request and asserts that the status is 201.
     pub(crate) fn send(&mut self, ready: &RawRequest) {
-        self.stream.write_all(ready.0.as_bytes()).unwrap();
+        self.stream.write_all(ready.as_bytes()).unwrap();
 
         let mut answer = Vec::new();
         let mut buffer = [0; 4096];

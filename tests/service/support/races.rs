@@ -18,6 +18,12 @@ pub(crate) fn count(server: &Server, query: &str) -> i64 {
     diesel::sql_query(query).get_result::<Count>(&mut connection).unwrap().count
 }
 
+/// The number of connections that are waiting for a lock.
+pub(crate) fn count_blocked(server: &Server) -> i64 {
+    let waiting = "SELECT count(*) AS count FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+    count(server, waiting)
+}
+
 /// Sends concurrent requests while a transaction holds the locks taken by `lock_sql`. Once every
 /// request is blocked or finished, runs `change_sql`, commits and returns the results.
 pub(crate) fn race_many_with_lock<T: Send>(
@@ -32,10 +38,9 @@ pub(crate) fn race_many_with_lock<T: Send>(
 
     std::thread::scope(|scope| {
         let asked: Vec<_> = (0..request_count).map(|_| scope.spawn(&ask)).collect();
-        let waiting = "SELECT count(*) AS count FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
         wait_for("each request is blocked or answered", || {
             let answered = asked.iter().filter(|one| one.is_finished()).count();
-            usize::try_from(count(server, waiting)).unwrap() + answered >= request_count
+            usize::try_from(count_blocked(server)).unwrap() + answered >= request_count
         });
         connection.batch_execute(&format!("{change_sql}; COMMIT")).unwrap();
         asked.into_iter().map(|one| one.join().unwrap()).collect()

@@ -445,11 +445,24 @@ impl Server {
         self.restart(database, 0)
     }
 
-    fn restart(mut self, database: &str, skipped: u32) -> Self {
+    /// Restarts the process with the machine's clock and the default rate limits.
+    pub(crate) fn restarted_as_in_production(mut self, extra_args: &[&str]) -> Self {
+        self.end_program();
+        let secrets = self.folder().join("secrets.toml");
+        let mut command = build_serve_command(&self.database, &secrets);
+        (self.runtime, self.url) = launch(command.args(extra_args));
+        self
+    }
+
+    fn end_program(&mut self) {
         if let Runtime::Program { child, .. } = &mut self.runtime {
             let _ = child.kill();
             child.wait().unwrap();
         }
+    }
+
+    fn restart(mut self, database: &str, skipped: u32) -> Self {
+        self.end_program();
         let (runtime, url) =
             run(database, &self.folder().join("secrets.toml"), &self.extra_args, skipped);
         self.skipped = skipped.into();
@@ -779,7 +792,7 @@ pub(crate) fn unset_clock() -> jiff::Timestamp {
 fn settings(database: &str, rates: Rates, gateway: Option<&str>) -> Settings {
     Settings {
         database: database.into(),
-        connections: 4,
+        connections: 6,
         public_url: "https://vote.example.cn".into(),
         keys: Keys::Demo,
         time: Time::Movable(clock_offset_ms()),
@@ -804,26 +817,33 @@ fn is_simulated(extra_args: &[String]) -> bool {
     extra_args.iter().any(|argument| argument == "--test-simulation")
 }
 
-fn run(database: &str, secrets: &Path, extra_args: &[String], skipped: u32) -> (Runtime, String) {
+fn build_serve_command(database: &str, secrets: &Path) -> Command {
     // `Server::full_disk` limits the size of its files.
     let mut command = limitable_command(binary());
     command.args(["--lang", "en", "serve", "--listen", "127.0.0.1:0", "--log-format", "json"]);
+    command
+        .args(["--public-url", "https://vote.example.cn", "--database", database, "--secrets-file"])
+        .arg(secrets);
+    command
+}
+
+fn run(database: &str, secrets: &Path, extra_args: &[String], skipped: u32) -> (Runtime, String) {
+    let mut command = build_serve_command(database, secrets);
     // Log everything, unless `extra_args` sets another level.
     command.env("YEPIAO_LOG", "trace");
     if !is_simulated(extra_args) {
         let now = unset_clock() + Duration::from_secs(skipped.into());
         command.args(["--test-clock", "--test-clock-from", &now.to_string()]);
     }
-    command
-        .args(["--public-url", "https://vote.example.cn", "--database", database, "--secrets-file"])
-        .arg(secrets);
     for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
         if !extra_args.iter().any(|argument| argument == rate) {
             command.args([rate, "1000000"]);
         }
     }
-    command.args(extra_args);
+    launch(command.args(extra_args))
+}
 
+fn launch(command: &mut Command) -> (Runtime, String) {
     let mut child = command.stdin(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
     let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
     let output = Arc::new(Mutex::new(String::new()));

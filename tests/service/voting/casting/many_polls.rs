@@ -6,13 +6,13 @@ use std::io::Write as _;
 use std::net::TcpStream;
 use std::time::Duration;
 
+use diesel::RunQueryDsl as _;
 use diesel::connection::SimpleConnection;
-use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
 use crate::builders::ballots::{assert_each_logged_once, prepare_ballots};
 use crate::builders::{PreparedBallot, agenda, make_key, roll};
 use crate::prelude::*;
-use crate::support::database::alter;
+use crate::support::database::{alter, hold_lock};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, read_metric, wait_for_metric, wait_for_round};
 
@@ -59,17 +59,6 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
         .zip(trustees)
         .map(|(poll, trustees)| Open::after(server, poll, trustees, 1))
         .collect()
-}
-
-/// Begins a transaction with this statement. Its locks are held until the connection is dropped.
-fn hold_lock(server: &Server, statement: &str) -> Box<dyn SimpleConnection> {
-    let (mut connection, begin): (Box<dyn SimpleConnection>, _) =
-        match server.database().strip_prefix("sqlite:") {
-            Some(path) => (Box::new(connect_sqlite(path)), "BEGIN IMMEDIATE"),
-            None => (Box::new(PgConnection::establish(server.database()).unwrap()), "BEGIN"),
-        };
-    connection.batch_execute(&format!("{begin}; {statement}")).unwrap();
-    connection
 }
 
 fn lock_log(open: &Open<'_>) -> Box<dyn SimpleConnection> {
@@ -340,7 +329,7 @@ fn on_postgres_a_locked_poll_does_not_block_others_and_a_single_ballot_needs_few
 #[ignore = "needs PostgreSQL"]
 fn on_postgres_a_healthy_poll_continues_when_locked_logs_outnumber_writers() {
     let server = Server::on_postgres();
-    // This server has four connections, and one writer for locked logs.
+    // This server has six connections, and two writers for locked logs.
     let polls = open_polls(&server, 5, 3);
     let ballots: Vec<_> = polls.iter().map(prepare_ballots).collect();
     let cast = |poll: usize| {

@@ -11,6 +11,7 @@ mod doors;
 mod failover;
 mod faults;
 mod full_disk;
+mod lanes;
 mod large_community;
 mod log;
 mod lone_insider;
