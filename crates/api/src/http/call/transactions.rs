@@ -175,12 +175,13 @@ impl Call {
         // The job goes on if the client disconnects.
         let reservation = self.reservation.get().cloned();
         let result = run_blocking(move || {
-            let _reservation = reservation;
-            if is_write {
+            let result = if is_write {
                 transaction::write(&service, job)
             } else {
                 transaction::read(&service, job)
-            }
+            };
+            drop(reservation);
+            result
         });
 
         result
