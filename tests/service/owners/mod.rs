@@ -6,6 +6,7 @@ mod claims;
 mod decisions;
 mod flat_reading;
 mod flat_sync;
+mod import_limits;
 mod json_rows;
 mod large;
 mod messages;

@@ -15,7 +15,7 @@ use crate::state::transaction;
 
 /// The work that a handler runs in a transaction. It is boxed so that the pool, transaction and
 /// retry code is compiled only once.
-type Flow<T> = Box<dyn Fn(&mut Context<'_>) -> Result<T> + Send>;
+pub(super) type Flow<T> = Box<dyn Fn(&mut Context<'_>) -> Result<T> + Send>;
 
 /// Like [`Flow`], for a signed-in caller.
 pub(super) type CallerFlow<T> = Box<dyn Fn(&mut Context<'_>, &Caller) -> Result<T> + Send>;
@@ -166,18 +166,22 @@ impl Call {
         self.run_transaction(is_write, job).await
     }
 
-    async fn run_transaction<T: Send + 'static>(
+    pub(super) async fn run_transaction<T: Send + 'static>(
         &self,
         is_write: bool,
         job: Flow<T>,
     ) -> Result<T, Problem> {
         let service = self.service.clone();
+        // The job goes on if the client disconnects.
+        let reservation = self.reservation.get().cloned();
         let result = run_blocking(move || {
-            if is_write {
+            let result = if is_write {
                 transaction::write(&service, job)
             } else {
                 transaction::read(&service, job)
-            }
+            };
+            drop(reservation);
+            result
         });
 
         result
@@ -187,7 +191,7 @@ impl Call {
     }
 
     /// Returns a flow that checks the request's credential and then runs `job` for its account.
-    async fn authenticate<T: 'static>(
+    pub(super) async fn authenticate<T: 'static>(
         &self,
         is_write: bool,
         job: CallerFlow<T>,
