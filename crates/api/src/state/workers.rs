@@ -4,7 +4,7 @@ use std::any::Any;
 use std::sync::Arc;
 
 use actix_web::web;
-use tokio::sync::Semaphore;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 /// Runs `job` on the thread pool. Returns `None` during shutdown. The job and its result are boxed,
 /// so that tokio's generic task code is compiled only once.
@@ -43,12 +43,17 @@ impl Workers {
         self.run_with_permits(self.count, job).await
     }
 
+    /// Takes workers out of service until the permit is dropped. Returns `None` during shutdown.
+    pub(crate) async fn reserve(&self, count: u8) -> Option<OwnedSemaphorePermit> {
+        self.permits.clone().acquire_many_owned(count.into()).await.ok()
+    }
+
     async fn run_with_permits<T: Send + 'static>(
         &self,
         count: u8,
         job: impl FnOnce() -> T + Send + 'static,
     ) -> Option<T> {
-        let permits = self.permits.clone().acquire_many_owned(count.into()).await.ok()?;
+        let permits = self.reserve(count).await?;
 
         // The job owns the permits, because it goes on if a disconnect cancels this future.
         run_blocking(move || {

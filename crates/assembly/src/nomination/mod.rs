@@ -244,7 +244,6 @@ impl Nomination {
     }
 
     /// A nomination can change until it is withdrawn or the meeting is announced.
-    /// Fails if the form can no longer be changed.
     pub fn check_editable(&self, phase: Phase) -> Result<(), NominationRefusal> {
         if self.withdrawn.is_some() {
             return Err(NominationRefusal::Withdrawn);

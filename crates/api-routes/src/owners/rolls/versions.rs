@@ -15,7 +15,7 @@ use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::version::{self, Version};
 use yepiao_flows::owners::rolls::{overlaps, restore, voters};
-use yepiao_flows::{Error, Permission};
+use yepiao_flows::Permission;
 use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 
@@ -397,11 +397,7 @@ async fn restore_version(
     let bytes = body.raw_bytes();
     let prepared = call.query_value(move |ctx, access| {
         let RestoreVersionBody { base, reason } = body.read()?;
-        match restore::prepare_restoration(ctx, access, &path.version, &base, &reason) {
-            // A repeated request is stale by now, but the write may find its stored reply.
-            Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),
-            prepared => Ok(CheckedChange::Valid(prepared?)),
-        }
+        CheckedChange::new(restore::prepare_restoration(ctx, access, &path.version, &base, &reason))
     });
     let prepared = prepared.await?;
 

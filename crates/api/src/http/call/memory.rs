@@ -43,9 +43,10 @@ impl Call {
         let entrance = is_token.then_some(&queue.token_entrance);
         let acquire = async {
             let mut permits = Vec::new();
-            for gate in entrance.into_iter().chain([&queue.turn, self.service.memory_permits()]) {
+            for gate in entrance.into_iter().chain([&queue.turn]) {
                 permits.push(gate.clone().acquire_owned().await.ok()?);
             }
+            permits.push(self.service.memory_workers().reserve(1).await?);
             Some(permits)
         };
 
