@@ -95,8 +95,10 @@ impl Service {
                 let result = match builder.listen(listener) {
                     Ok(builder) => {
                         let server = builder.run();
-                        // The receiver may already have been dropped.
-                        let _ = handle_tx.send(server.handle());
+                        let handle = server.handle();
+                        // The server catches signals only once it has been polled, so a task
+                        // reports the start. The receiver may already have been dropped.
+                        actix_web::rt::spawn(async move { drop(handle_tx.send(handle)) });
                         server.await
                     }
                     Err(error) => Err(error),
