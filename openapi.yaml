@@ -10597,7 +10597,7 @@ paths:
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
             - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
-            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
+            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 12 million pixels or fewer
           headers:
             Yepiao-Request:
               schema:
@@ -15277,7 +15277,7 @@ paths:
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
             - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
-            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
+            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 12 million pixels or fewer
           headers:
             Yepiao-Request:
               schema:
@@ -18917,6 +18917,10 @@ paths:
       responses:
         "200":
           description: The flat
+          headers:
+            ETag:
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -18937,9 +18941,14 @@ paths:
       summary: Create or update a flat and its owners.
       description: |-
         Repeating the request changes nothing. A change works like a correction: it creates a version of
-        the roll, and an announced poll accepts a new owner only after a second person's approval. Each
-        change reads the whole roll, so use an import for many changes and for the first roll
-        (`no_roll`).
+        the roll, and an announced poll accepts a new owner only after a second person's approval. The
+        first roll must be an import (`no_roll`).
+
+        A new value that an import would hold for review gives 422, with the import's code in `errors`.
+        A missing ID number is accepted.
+
+        A new flat gets 409 `flat_similar` if the roll lists its number with a stairwell or phase that
+        only one of the two addresses has. The error names the listed flat.
 
         You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
         registration or, with an API token, before a change by staff. A token that is limited to `roll`
@@ -18977,6 +18986,18 @@ paths:
         required: true
         schema:
           type: string
+      - name: If-Match
+        in: header
+        description: The flat's ETag, or `*` for a flat that must exist
+        required: false
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        description: "`*` for a flat that must be new"
+        required: false
+        schema:
+          type: string
       requestBody:
         content:
           application/json:
@@ -18986,6 +19007,10 @@ paths:
       responses:
         "200":
           description: The flat
+          headers:
+            ETag:
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -18993,6 +19018,9 @@ paths:
         "201":
           description: A new flat
           headers:
+            ETag:
+              schema:
+                type: string
             Location:
               schema:
                 type: string
@@ -19008,6 +19036,8 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
@@ -19059,6 +19089,12 @@ paths:
         required: true
         schema:
           type: string
+      - name: If-Match
+        in: header
+        description: The flat's ETag
+        required: false
+        schema:
+          type: string
       responses:
         "204":
           description: Removed
@@ -19068,6 +19104,8 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -19410,6 +19448,7 @@ paths:
             - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
             - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged. Open it and save it again
             - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat, area and owner, as in the template
+            - [`roll_file_masked`](/problems/roll_file_masked): The names in this file are masked (王**), so it cannot be imported. Lists exported from Yepiao are only for reading. Import the original file with the full names, or correct single flats on the roll
           headers:
             Yepiao-Request:
               schema:
@@ -20899,6 +20938,8 @@ paths:
             - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
             - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
             - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
+            - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
+            - [`phase_unclear`](/problems/phase_unclear): The file names a phase but the roll does not, and most flats with the same number have other owners. If it is another phase, import one file with all phases. If it is the same one, remove the phase from the file
           headers:
             Yepiao-Request:
               schema:
@@ -21227,6 +21268,8 @@ paths:
         the change, notifies the old number and revokes that owner's passes. Only the chair and members
         may do this.
 
+        A value that an import would hold for review gives 422, with the import's code in `errors`.
+
         **Roles:** `chair`, `member`.
 
         **Read-only tokens:** not accepted.
@@ -21430,7 +21473,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/RollEffects"
+                $ref: "#/components/schemas/CorrectionEffects"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -21517,10 +21560,13 @@ paths:
                       - made_at
                       properties:
                         digest:
-                          type: string
+                          type:
+                          - string
+                          - "null"
                           description: |-
                             SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
-                            before hashing.
+                            before hashing. It can be `null` for an amendment that no poll has used, except when you get
+                            the version by its id.
                         id:
                           type: string
                         made_at:
@@ -21529,8 +21575,10 @@ paths:
                           type: string
                           description: The account that created this version.
                         masked_digest:
-                          type: string
-                          description: SHA-256 of the public list (canonical JSON).
+                          type:
+                          - string
+                          - "null"
+                          description: SHA-256 of the public list (canonical JSON). It is `null` whenever `digest` is.
                         number:
                           type: integer
                           format: int64
@@ -21938,8 +21986,10 @@ paths:
       - rolls
       summary: Restore an older version of the roll.
       description: |-
-        The content is copied into a new version, so no version is lost. Polls whose meeting was
-        announced keep their roll. Only the chair and members may do this.
+        The content is copied into a new version, so no version is lost. A poll follows the restore if
+        it only undoes corrections that staff made since the roll was published. Otherwise, publish the
+        roll again. Polls whose meeting was announced keep their roll. Only the chair and members may do
+        this.
 
         **Roles:** `chair`, `member`.
 
@@ -26384,7 +26434,7 @@ paths:
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
             - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
-            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
+            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 12 million pixels or fewer
           headers:
             Yepiao-Request:
               schema:
@@ -38310,6 +38360,11 @@ components:
           - "null"
           description: The number of the ownership certificate (权证号).
           maxLength: 60
+        confirm:
+          type: array
+          items:
+            $ref: "#/components/schemas/UnusualValue"
+          description: The codes of errors to overrule, because the values are right although they are unusual.
         guardian:
           type:
           - string
@@ -38379,6 +38434,20 @@ components:
       - management_board
       - residents_committee
       - street_office
+    CorrectionEffects:
+      allOf:
+      - $ref: "#/components/schemas/RollEffects"
+      - type: object
+        properties:
+          removed_owners:
+            type: array
+            items:
+              type: integer
+              minimum: 0
+            description: |-
+              The owners who are missing from the new list, as positions in the response of `look`.
+              Missing if there are none.
+      description: What a correction would do.
     CountMethod:
       type: string
       enum:
@@ -39917,10 +39986,17 @@ components:
           format: int64
           description: The area in 0.01 m². A new flat needs it.
           example: 8956
-          maximum: 10000000
+          maximum: 1000000000
           minimum: 1
         building:
           $ref: "#/components/schemas/IgnoredField"
+        confirm:
+          type: array
+          items:
+            $ref: "#/components/schemas/UnusualValue"
+          description: |-
+            The codes of errors to overrule, because the values are right although they are unusual.
+            A limited token cannot send any.
         id:
           $ref: "#/components/schemas/IgnoredField"
         link:
@@ -39945,7 +40021,7 @@ components:
         use:
           oneOf:
           - $ref: "#/components/schemas/UnitUse"
-            description: The default for a new flat is `residential`.
+            description: The default for a new flat is `residential`, unless its address indicates another use.
           - type: "null"
       additionalProperties: false
     FlatOwner:
@@ -39954,6 +40030,17 @@ components:
       required:
       - name
       properties:
+        guardian:
+          type:
+          - string
+          - "null"
+          description: The name of a minor's guardian.
+          maxLength: 60
+        id_kind:
+          type:
+          - string
+          - "null"
+          description: The kind of ID document in Chinese, such as `护照`. ID cards and companies do not need it.
         id_number:
           type:
           - string
@@ -39964,7 +40051,7 @@ components:
           maxLength: 40
         name:
           type: string
-          description: The full name. A masked one, such as `王**`, is refused.
+          description: The full name, read as in an import, or `空置` if the flat's owner is unknown.
           example: 王小明
           maxLength: 60
           minLength: 1
@@ -45521,7 +45608,7 @@ components:
           type: integer
           format: int64
           description: Area in 0.01 m².
-          maximum: 10000000
+          maximum: 1000000000
           minimum: 1
         use:
           $ref: "#/components/schemas/UnitUse"
@@ -51497,10 +51584,13 @@ components:
       - made_at
       properties:
         digest:
-          type: string
+          type:
+          - string
+          - "null"
           description: |-
             SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
-            before hashing.
+            before hashing. It can be `null` for an amendment that no poll has used, except when you get
+            the version by its id.
         id:
           type: string
         made_at:
@@ -51509,8 +51599,10 @@ components:
           type: string
           description: The account that created this version.
         masked_digest:
-          type: string
-          description: SHA-256 of the public list (canonical JSON).
+          type:
+          - string
+          - "null"
+          description: SHA-256 of the public list (canonical JSON). It is `null` whenever `digest` is.
         number:
           type: integer
           format: int64
@@ -53400,8 +53492,8 @@ components:
             items:
               type: string
             description: |-
-              JSON pointers to what was left out: a phone number that could not be read, or a remark such
-              as `(已故)` in a name. To report a death, use an import. Missing if nothing was left out.
+              JSON pointers to the phone and ID numbers that could not be read, and were left out. Missing
+              if there are none.
             example:
             - /owners/0/phone
       description: A flat as it was saved.
@@ -54784,8 +54876,13 @@ components:
           - "null"
           format: int64
           description: The area in 0.01 m².
-          maximum: 10000000
+          maximum: 1000000000
           minimum: 1
+        confirm:
+          type: array
+          items:
+            $ref: "#/components/schemas/UnusualValue"
+          description: The codes of errors to overrule, because the values are right although they are unusual.
         leave_out:
           type: boolean
           description: Whether to remove the unit from the roll.
@@ -54911,6 +55008,18 @@ components:
       - shenzhen
       - sichuan
       - wuhan
+    UnusualValue:
+      type: string
+      description: |-
+        An error about a flat that staff can overrule. An import holds a row for review with the same
+        code.
+      enum:
+      - area_implausible
+      - owner_placeholder
+      - owner_deceased
+      - two_owners_unclear
+      - id_check_digit
+      - minor_without_guardian
     UpcomingErasure:
       type: object
       description: |-

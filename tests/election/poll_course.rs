@@ -219,6 +219,7 @@ fn act(course: &Course, now: i64, attempt: &Attempt, last_announced: LastAnnounc
             candidates: candidates(attempt.list.unwrap_or(0)),
             count: 7 - 7 * attempt.waiting,
             undecided: attempt.unanswered,
+            last_nomination_day: None,
         },
         3 => {
             let list = if course.candidates().is_some() { attempt.list } else { None };

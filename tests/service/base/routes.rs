@@ -215,13 +215,16 @@ fn dismissed_staff_cannot_use_the_polls_routes(server: &Server) {
 
 fn every_route_refuses_malformed_bodies(server: &Server) {
     let world = World::new(server);
-    for Route { known, place, takes_body, takes_file, .. } in routes() {
+    for Route { known, place, takes_body, takes_file, versioned, .. } in routes() {
         if !takes_body || takes_file {
             continue;
         }
         let person = allowed(&world, known);
         world.refresh(known.path);
-        let asked = || request(&world, person, known).header("If-Match", World::etag(known.path));
+        let asked = || {
+            let asked = request(&world, person, known);
+            if versioned { asked.header("If-Match", World::etag(known.path)) } else { asked }
+        };
 
         let deep = "[".repeat(20_000);
         let bad = [

@@ -86,12 +86,15 @@ fn sale(buyer: &str, person: u32) -> Value {
     json!({ "owners": [{ "name": buyer, "id_number": number(person) }] })
 }
 
-/// Rows for twenty flats in building 9, each of which ends in `tail`.
+/// Rows for twenty flats in building 9, each of which ends in `tail`. Building 8 comes before them,
+/// with the fifty neighbours that a new area is compared with.
 fn write_other_flats(tail: &str) -> String {
     let write_row = |person| {
-        format!("9,1,{},80.00,业主{},{}{tail}\n", person - 400, name(person), number(person))
+        let building = if person <= 550 { 8 } else { 9 };
+        let room = person - 400;
+        format!("{building},1,{room},80.00,业主{},{}{tail}\n", name(person), number(person))
     };
-    (501..=520).map(write_row).collect()
+    (501..=570).map(write_row).collect()
 }
 
 fn corrupt_other_flats(server: &Server) {
@@ -110,8 +113,8 @@ fn other_flats_are_not_read_for_nominees_or_the_committee(server: &Server) {
     roll.change_in_every_way(server, "103");
 
     let newest = roll.newest();
-    assert_eq!((&newest["number"], &newest["residential"]), (&json!(7), &json!(27)));
-    assert_eq!(newest["without_parking"]["people"], 27);
+    assert_eq!((&newest["number"], &newest["residential"]), (&json!(7), &json!(77)));
+    assert_eq!(newest["without_parking"]["people"], 77);
     server.get(&format!("/api/v1/public/communities/{}", roll.community)).ok(200);
     assert_eq!(roll.open(&newest).status, 500, "the digest covers every flat");
 }

@@ -5743,9 +5743,14 @@ export interface paths {
         /**
          * Create or update a flat and its owners.
          * @description Repeating the request changes nothing. A change works like a correction: it creates a version of
-         *     the roll, and an announced poll accepts a new owner only after a second person's approval. Each
-         *     change reads the whole roll, so use an import for many changes and for the first roll
-         *     (`no_roll`).
+         *     the roll, and an announced poll accepts a new owner only after a second person's approval. The
+         *     first roll must be an import (`no_roll`).
+         *
+         *     A new value that an import would hold for review gives 422, with the import's code in `errors`.
+         *     A missing ID number is accepted.
+         *
+         *     A new flat gets 409 `flat_similar` if the roll lists its number with a stairwell or phase that
+         *     only one of the two addresses has. The error names the listed flat.
          *
          *     You get 409 `flat_outdated` if the request repeats what the flat had before a confirmed
          *     registration or, with an API token, before a change by staff. A token that is limited to `roll`
@@ -6370,6 +6375,8 @@ export interface paths {
          *     the change, notifies the old number and revokes that owner's passes. Only the chair and members
          *     may do this.
          *
+         *     A value that an import would hold for review gives 422, with the import's code in `errors`.
+         *
          *     **Roles:** `chair`, `member`.
          *
          *     **Read-only tokens:** not accepted.
@@ -6583,8 +6590,10 @@ export interface paths {
         put?: never;
         /**
          * Restore an older version of the roll.
-         * @description The content is copied into a new version, so no version is lost. Polls whose meeting was
-         *     announced keep their roll. Only the chair and members may do this.
+         * @description The content is copied into a new version, so no version is lost. A poll follows the restore if
+         *     it only undoes corrections that staff made since the roll was published. Otherwise, publish the
+         *     roll again. Polls whose meeting was announced keep their roll. Only the chair and members may do
+         *     this.
          *
          *     **Roles:** `chair`, `member`.
          *
@@ -12713,6 +12722,8 @@ export interface components {
             becomes: string;
             /** @description The number of the ownership certificate (权证号). */
             certificate?: string | null;
+            /** @description The codes of errors to overrule, because the values are right although they are unusual. */
+            confirm?: components["schemas"]["UnusualValue"][];
             /** @description The owner's guardian (监护人). */
             guardian?: string | null;
             /**
@@ -12741,6 +12752,14 @@ export interface components {
         };
         /** @enum {string} */
         Convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
+        /** @description What a correction would do. */
+        CorrectionEffects: components["schemas"]["RollEffects"] & {
+            /**
+             * @description The owners who are missing from the new list, as positions in the response of `look`.
+             *     Missing if there are none.
+             */
+            removed_owners?: number[];
+        };
         /** @enum {string} */
         CountMethod: "independent" | "read_aloud";
         /** @description The count as a trustee sees it. */
@@ -13555,6 +13574,11 @@ export interface components {
              */
             area_centi_m2?: number | null;
             building?: components["schemas"]["IgnoredField"];
+            /**
+             * @description The codes of errors to overrule, because the values are right although they are unusual.
+             *     A limited token cannot send any.
+             */
+            confirm?: components["schemas"]["UnusualValue"][];
             id?: components["schemas"]["IgnoredField"];
             link?: components["schemas"]["IgnoredField"];
             names?: components["schemas"]["IgnoredField"];
@@ -13567,13 +13591,17 @@ export interface components {
         };
         /** @description An owner of a flat. */
         FlatOwner: {
+            /** @description The name of a minor's guardian. */
+            guardian?: string | null;
+            /** @description The kind of ID document in Chinese, such as `护照`. ID cards and companies do not need it. */
+            id_kind?: string | null;
             /**
              * @description If it is omitted or empty, the owner with this name keeps their ID number. Only a keyed
              *     digest and the last four characters are stored.
              */
             id_number?: string | null;
             /**
-             * @description The full name. A masked one, such as `王**`, is refused.
+             * @description The full name, read as in an import, or `空置` if the flat's owner is unknown.
              * @example 王小明
              */
             name: string;
@@ -19822,15 +19850,16 @@ export interface components {
         RollVersion: {
             /**
              * @description SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
-             *     before hashing.
+             *     before hashing. It can be `null` for an amendment that no poll has used, except when you get
+             *     the version by its id.
              */
-            digest: string;
+            digest: string | null;
             id: string;
             made_at: components["schemas"]["DateTime"];
             /** @description The account that created this version. */
             made_by: string;
-            /** @description SHA-256 of the public list (canonical JSON). */
-            masked_digest: string;
+            /** @description SHA-256 of the public list (canonical JSON). It is `null` whenever `digest` is. */
+            masked_digest: string | null;
             /**
              * Format: int64
              * @description Version number, from 1.
@@ -20877,8 +20906,8 @@ export interface components {
         /** @description A flat as it was saved. */
         StoredFlat: components["schemas"]["RollUnit"] & {
             /**
-             * @description JSON pointers to what was left out: a phone number that could not be read, or a remark such
-             *     as `(已故)` in a name. To report a death, use an import. Missing if nothing was left out.
+             * @description JSON pointers to the phone and ID numbers that could not be read, and were left out. Missing
+             *     if there are none.
              * @example [
              *       "/owners/0/phone"
              *     ]
@@ -21665,6 +21694,8 @@ export interface components {
              * @description The area in 0.01 m².
              */
             area_centi_m2?: number | null;
+            /** @description The codes of errors to overrule, because the values are right although they are unusual. */
+            confirm?: components["schemas"]["UnusualValue"][];
             /**
              * @description Whether to remove the unit from the roll.
              * @default false
@@ -21723,6 +21754,12 @@ export interface components {
         };
         /** @enum {string} */
         UnsupportedPlace: "guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan";
+        /**
+         * @description An error about a flat that staff can overrule. An import holds a row for review with the same
+         *     code.
+         * @enum {string}
+         */
+        UnusualValue: "area_implausible" | "owner_placeholder" | "owner_deceased" | "two_owners_unclear" | "id_check_digit" | "minor_without_guardian";
         /**
          * @description A scheduled erasure, either of one poll's personal data or of several items that have the same
          *     `kind`.
@@ -29423,7 +29460,7 @@ export interface operations {
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
              *     - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
-             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
+             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 12 million pixels or fewer
              */
             422: {
                 headers: {
@@ -33010,7 +33047,7 @@ export interface operations {
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
              *     - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
-             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
+             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 12 million pixels or fewer
              */
             422: {
                 headers: {
@@ -35441,6 +35478,7 @@ export interface operations {
             /** @description The flat */
             200: {
                 headers: {
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -35457,7 +35495,12 @@ export interface operations {
     units_put_flat: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The flat's ETag, or `*` for a flat that must exist */
+                "If-Match"?: string;
+                /** @description `*` for a flat that must be new */
+                "If-None-Match"?: string;
+            };
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -35479,6 +35522,7 @@ export interface operations {
             /** @description The flat */
             200: {
                 headers: {
+                    ETag?: string;
                     [name: string]: unknown;
                 };
                 content: {
@@ -35488,6 +35532,7 @@ export interface operations {
             /** @description A new flat */
             201: {
                 headers: {
+                    ETag?: string;
                     Location?: string;
                     [name: string]: unknown;
                 };
@@ -35499,6 +35544,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
@@ -35509,7 +35555,10 @@ export interface operations {
     units_delete_flat: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The flat's ETag */
+                "If-Match"?: string;
+            };
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -35534,6 +35583,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -35791,6 +35841,7 @@ export interface operations {
              *     - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
              *     - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged. Open it and save it again
              *     - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat, area and owner, as in the template
+             *     - [`roll_file_masked`](/problems/roll_file_masked): The names in this file are masked (王**), so it cannot be imported. Lists exported from Yepiao are only for reading. Import the original file with the full names, or correct single flats on the roll
              */
             422: {
                 headers: {
@@ -36758,6 +36809,8 @@ export interface operations {
              *     - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
              *     - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
              *     - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
+             *     - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
+             *     - [`phase_unclear`](/problems/phase_unclear): The file names a phase but the roll does not, and most flats with the same number have other owners. If it is another phase, import one file with all phases. If it is the same one, remove the phase from the file
              */
             409: {
                 headers: {
@@ -37124,7 +37177,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["RollEffects"];
+                    "application/json": components["schemas"]["CorrectionEffects"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -37166,15 +37219,16 @@ export interface operations {
                         items: {
                             /**
                              * @description SHA-256 of a secret salt and the whole roll. The ID numbers are replaced by keyed digests
-                             *     before hashing.
+                             *     before hashing. It can be `null` for an amendment that no poll has used, except when you get
+                             *     the version by its id.
                              */
-                            digest: string;
+                            digest: string | null;
                             id: string;
                             made_at: components["schemas"]["DateTime"];
                             /** @description The account that created this version. */
                             made_by: string;
-                            /** @description SHA-256 of the public list (canonical JSON). */
-                            masked_digest: string;
+                            /** @description SHA-256 of the public list (canonical JSON). It is `null` whenever `digest` is. */
+                            masked_digest: string | null;
                             /**
                              * Format: int64
                              * @description Version number, from 1.
@@ -40444,7 +40498,7 @@ export interface operations {
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
              *     - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
-             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
+             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 12 million pixels or fewer
              */
             422: {
                 headers: {

@@ -10,12 +10,12 @@ use yepiao_api::{
 };
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Change, Finding};
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::version::{self, Version};
 use yepiao_flows::owners::rolls::{overlaps, restore, voters};
-use yepiao_flows::Permission;
 use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 
