@@ -295,7 +295,7 @@ fn differently_saved_copies_of_a_flat_change_nothing(server: &Server) {
         ("8956", r#""8956""#, 400),
         (r#""990104196203031024""#, "990104196203031024", 400),
         (r#""王秀兰""#, "null", 400),
-        ("{\"area", "\u{feff}{\"area", 400),
+        ("{\"area", "\u{feff}{\"area", 200),
     ] {
         let request = estate.client.request("PUT", &estate.flat("3/1/201"));
         let answer = request.raw("application/json", flat.replace(from, to).as_bytes()).send();

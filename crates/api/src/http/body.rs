@@ -164,6 +164,8 @@ impl<T, const MAX: usize> Body<T, MAX> {
 
 /// Parses a JSON body. An error says which fields are invalid, but never includes their values.
 pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
+    // Windows tools save JSON with a byte order mark, which a parser may ignore (RFC 8259, 8.1).
+    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
     check_raw_json(bytes)?;
 
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
