@@ -164,6 +164,17 @@ fn unusable_input_is_reported_in_both_languages() {
 }
 
 #[test]
+fn a_roll_without_id_numbers_needs_no_review_as_in_the_service() {
+    let folder = tempfile::tempdir().unwrap();
+    let rows = [row("1", "1", "101", "50", "王明", ""), row("1", "1", "102", "60", "李四", "")];
+    std::fs::write(folder.path().join("名册.csv"), csv(HEADINGS, &rows)).unwrap();
+
+    let output = yepiao(folder.path(), &["roll", "check", "名册.csv", "--lang", "zh"]);
+    assert_eq!(output.status.code(), Some(0), "{}", text(&output.stdout));
+    assert!(text(&output.stdout).contains("表决权人 2 人"));
+}
+
+#[test]
 fn the_template_is_valid_and_never_overwrites_a_file() {
     let folder = tempfile::tempdir().unwrap();
     let write = || yepiao(folder.path(), &["roll", "template", "--out", "t.xlsx", "--lang", "en"]);

@@ -136,7 +136,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let today = today(lang)?;
 
     let bytes = zeroize::Zeroizing::new(files::read(path, lang)?);
-    let found = read(&bytes).and_then(|book| {
+    let found = read(&bytes).and_then(|mut book| {
+        book.accept_without_ids();
         let preview = preview(&book, &Mapping(mapping), &decisions, counting, today, &estate)?;
         check_names_are_unmasked(&book, &preview.layouts)?;
         Ok(preview)
