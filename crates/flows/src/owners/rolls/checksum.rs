@@ -55,7 +55,7 @@ impl Checksum {
 
     /// Whether [`Self::toggle`] has removed all rows and no others, from a version that counts in
     /// this way.
-    pub(super) fn is_empty(mut self, counting: Counting) -> bool {
+    pub(super) fn cancels_out(mut self, counting: Counting) -> bool {
         self.toggle_counting(counting);
         self.sum.iter().fold(0, |bits, byte| bits | byte) == 0
     }

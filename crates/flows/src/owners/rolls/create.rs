@@ -27,7 +27,8 @@ use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::checksum::Checksum;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Owner, Unit};
-use crate::owners::rolls::succession::{Successions, normalized_name};
+use crate::owners::rolls::registrations::filter_by_names;
+use crate::owners::rolls::succession::Successions;
 use crate::owners::rolls::token_limits;
 use crate::owners::rolls::version::{
     REASON_COLUMN, SALT_COLUMN, Version, read_totals, with_digests,
@@ -278,11 +279,8 @@ pub(super) struct Difference {
 
 fn count_lost_id_numbers(old: &Unit, new: &Unit) -> usize {
     let has_number = |owner: &&Owner| owner.last_four().is_some();
-    let has_lost_number = |owner: &&Owner| {
-        let name = normalized_name(owner);
-        old.content.owners.iter().filter(has_number).any(|before| normalized_name(before) == name)
-    };
-    new.content.owners.iter().filter(|owner| !has_number(owner)).filter(has_lost_number).count()
+    let without_number = new.content.owners.iter().filter(|owner| !has_number(owner));
+    filter_by_names(without_number, old.content.owners.iter().filter(has_number)).count()
 }
 
 /// Compares `units` with `old_units`, which are all or a part of `previous`.

@@ -15,7 +15,6 @@ use yepiao_store::owners::{roll, roll_unit};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Unit, UnitContent};
 use crate::owners::rolls::registrations::{self, Registration, are_same_people, is_same_person};
-use crate::owners::rolls::succession::normalized_name;
 use crate::owners::rolls::version::Version;
 use crate::{Context, Result};
 
@@ -240,7 +239,7 @@ fn keep_values(file: &mut UnitContent, current: &Unit, edits: &[Edit]) -> Vec<La
         copy_owners(file, roll);
         lags.push(Lag::Owners);
     } else if are_same_people(&file.owners, &roll.owners)
-        && is_outdated(file, roll, edits, list_owners_with_ids)
+        && is_outdated(file, roll, edits, list_id_numbers)
     {
         copy_owners(file, roll);
         lags.push(Lag::IdNumbers);
@@ -295,9 +294,9 @@ fn has_former_owners(file: &UnitContent, current: &Unit, edits: &[Edit]) -> bool
     corrections.iter().any(|correction| correction.supersedes(&file.owners))
 }
 
-fn list_owners_with_ids(content: &UnitContent) -> BTreeSet<String> {
+fn list_id_numbers(content: &UnitContent) -> BTreeSet<String> {
     let owners = content.owners.iter().filter(|owner| owner.last_four().is_some());
-    owners.map(normalized_name).collect()
+    owners.filter_map(|owner| Some(owner.identity()?.number.clone())).collect()
 }
 
 fn copy_owners(file: &mut UnitContent, roll: &UnitContent) {

@@ -176,6 +176,18 @@ pub(crate) fn find_listed(given: &[Owner], listed: &[Owner]) -> Vec<Option<usize
     positions
 }
 
+/// Returns those of `owners` who have the name of one of `others`.
+pub(super) fn filter_by_names<'o>(
+    owners: impl IntoIterator<Item = &'o Owner>,
+    others: impl IntoIterator<Item = &'o Owner>,
+) -> impl Iterator<Item = &'o Owner> {
+    let others: Vec<Person<'_>> = others.into_iter().map(Person::of).collect();
+    let people = owners.into_iter().map(Person::of);
+    people
+        .filter(move |person| others.iter().any(|other| other.has_name_of(person)))
+        .map(|person| person.owner)
+}
+
 pub(super) fn includes(owners: &[Owner], wanted: &Owner) -> bool {
     includes_all(owners, std::slice::from_ref(wanted))
 }

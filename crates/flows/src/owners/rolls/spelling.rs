@@ -20,6 +20,7 @@ use crate::base::fields;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::MAX_LISTED_UNITS;
 use crate::owners::rolls::flats::list_flats;
+use crate::owners::rolls::registrations::filter_by_names;
 use crate::owners::rolls::version::Version;
 use crate::{Context, Error, InvalidField, Refusal, Result};
 
@@ -192,8 +193,7 @@ fn check_none_is_kept_twice<'u>(
 }
 
 fn share_an_owner(one: &Unit, other: &Unit) -> bool {
-    let others = &other.content.owners;
-    one.content.owners.iter().any(|owner| others.iter().any(|other| other.name == owner.name))
+    filter_by_names(&one.content.owners, &other.content.owners).next().is_some()
 }
 
 /// `二期3栋` → `3`.

@@ -3,8 +3,6 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use yepiao_assembly::roll_import::typed;
-use yepiao_assembly::spelling::name;
 use yepiao_election::roll::UnitUse;
 use yepiao_store::ids::{CommunityId, OwnerId};
 
@@ -107,11 +105,6 @@ impl<'s> Successions<'s> {
         }
         self.updates.into_values().collect()
     }
-}
-
-/// A merge can change a name's script, as from 陳國華 to 陈国华.
-pub(super) fn normalized_name(owner: &Owner) -> String {
-    name::to_key(&typed::name(&owner.name))
 }
 
 /// Whether an owner was merged with a namesake, and now has no identity.

@@ -345,7 +345,7 @@ fn load_rows(ctx: &mut Context<'_>, version: &Version) -> Result<Vec<HolderRow>>
         }
     })?;
 
-    if checksum.is_some_and(|checksum| !checksum.is_empty(version.counting())) {
+    if checksum.is_some_and(|checksum| !checksum.cancels_out(version.counting())) {
         return Err(inconsistent(&version.id, "does not match its stored checksum"));
     }
     Ok(rows)

@@ -8,8 +8,7 @@ use yepiao_store::owners::{roll, roll_unit};
 
 use crate::base::expiry;
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
-use crate::owners::rolls::registrations::includes;
-use crate::owners::rolls::succession::normalized_name;
+use crate::owners::rolls::registrations::{filter_by_names, includes};
 use crate::{Context, Error, Result};
 
 impl UnitContent {
@@ -82,10 +81,8 @@ pub(crate) fn list_renamed(
 
 fn list_namesakes(old: &UnitContent, new: &UnitContent) -> Vec<Owner> {
     let sellers = old.owners.iter().filter(|owner| !new.has_owner(owner));
-    let names: Vec<_> = sellers.map(normalized_name).collect();
-
     let buyers = new.owners.iter().filter(|owner| !old.has_owner(owner));
-    buyers.filter(|owner| names.contains(&normalized_name(owner))).cloned().collect()
+    filter_by_names(buyers, sellers).cloned().collect()
 }
 
 /// Loads the units of `version` that the `other` version lacks, or has with different content.
