@@ -125,6 +125,25 @@ fn an_old_file_keeps_an_id_number_that_staff_added(server: &Server) {
     assert_eq!(import_without_number().ok(200)["changed"], false);
 }
 
+fn a_file_that_has_only_one_of_two_corrected_id_numbers_keeps_the_other(server: &Server) {
+    let roll = Roll::new(server);
+    let identify = |name, person| json!({ "name": name, "id_number": id_number(person) });
+    roll.correct(101, json!({ "owners": [identify("张三", 7), { "name": "李芳" }] }));
+    roll.correct(101, json!({ "owners": [identify("张三", 1), identify("李芳", 8)] }));
+    let corrected = roll.flat(101).ok(200);
+
+    let file = write_file();
+    let row = file.lines().nth(1).unwrap().replace("张三", "李芳").replace(&id_number(1), "");
+    let import = roll.upload(&format!("{}\n{}\n", file.trim_end(), row.replace(PHONE, "")));
+    let decision =
+        json!({ "line": file.lines().count() + 1, "action": "confirm", "code": "id_missing" });
+    let request = roll.0.chair.request("POST", &format!("{import}/decisions"));
+    request.header("If-Match", "\"1\"").json(&decision).send().ok(201);
+    roll.take(&import, &json!({})).ok(200);
+
+    assert_eq!(roll.flat(101).ok(200), corrected);
+}
+
 fn no_file_brings_back_a_phone_number_that_its_owner_removed(server: &Server) {
     let roll = Roll::new(server);
     let pass = roll.0.pass_by_phone("3", 101, "张三", PHONE);
@@ -186,6 +205,7 @@ stories!(
     an_old_file_keeps_a_corrected_area_but_a_new_area_applies,
     an_old_file_keeps_a_death,
     an_old_file_keeps_an_id_number_that_staff_added,
+    a_file_that_has_only_one_of_two_corrected_id_numbers_keeps_the_other,
     no_file_brings_back_a_phone_number_that_its_owner_removed,
     a_file_brings_back_a_phone_number_that_only_another_file_dropped,
     a_namesake_with_another_id_number_is_a_buyer,

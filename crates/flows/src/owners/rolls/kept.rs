@@ -14,7 +14,9 @@ use yepiao_store::owners::{roll, roll_unit};
 
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Unit, UnitContent};
-use crate::owners::rolls::registrations::{self, Registration, are_same_people, is_same_person};
+use crate::owners::rolls::registrations::{
+    self, Registration, are_same_people, filter_by_names, is_same_person,
+};
 use crate::owners::rolls::version::Version;
 use crate::{Context, Result};
 
@@ -239,7 +241,7 @@ fn keep_values(file: &mut UnitContent, current: &Unit, edits: &[Edit]) -> Vec<La
         copy_owners(file, roll);
         lags.push(Lag::Owners);
     } else if are_same_people(&file.owners, &roll.owners)
-        && is_outdated(file, roll, edits, list_id_numbers)
+        && is_outdated(file, roll, edits, |content| list_identified(roll, content))
     {
         copy_owners(file, roll);
         lags.push(Lag::IdNumbers);
@@ -268,7 +270,7 @@ fn is_outdated<T: PartialEq>(
     file: &UnitContent,
     roll: &UnitContent,
     edits: &[Edit],
-    value: fn(&UnitContent) -> T,
+    value: impl Fn(&UnitContent) -> T,
 ) -> bool {
     let changes = || edits.iter().filter(|edit| value(&edit.before) != value(&edit.after));
 
@@ -294,9 +296,10 @@ fn has_former_owners(file: &UnitContent, current: &Unit, edits: &[Edit]) -> bool
     corrections.iter().any(|correction| correction.supersedes(&file.owners))
 }
 
-fn list_id_numbers(content: &UnitContent) -> BTreeSet<String> {
-    let owners = content.owners.iter().filter(|owner| owner.last_four().is_some());
-    owners.filter_map(|owner| Some(owner.identity()?.number.clone())).collect()
+/// Names the owners on the `roll` for whom `content` has an ID number, even a mistyped one.
+fn list_identified<'r>(roll: &'r UnitContent, content: &UnitContent) -> BTreeSet<&'r str> {
+    let identified = content.owners.iter().filter(|owner| owner.last_four().is_some());
+    filter_by_names(&roll.owners, identified).map(|owner| owner.name.as_str()).collect()
 }
 
 fn copy_owners(file: &mut UnitContent, roll: &UnitContent) {

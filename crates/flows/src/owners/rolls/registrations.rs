@@ -177,9 +177,9 @@ pub(crate) fn find_listed(given: &[Owner], listed: &[Owner]) -> Vec<Option<usize
 }
 
 /// Returns those of `owners` who have the name of one of `others`.
-pub(super) fn filter_by_names<'o>(
+pub(super) fn filter_by_names<'o, 'p>(
     owners: impl IntoIterator<Item = &'o Owner>,
-    others: impl IntoIterator<Item = &'o Owner>,
+    others: impl IntoIterator<Item = &'p Owner>,
 ) -> impl Iterator<Item = &'o Owner> {
     let others: Vec<Person<'_>> = others.into_iter().map(Person::of).collect();
     let people = owners.into_iter().map(Person::of);
