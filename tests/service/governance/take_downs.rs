@@ -724,6 +724,7 @@ fn an_entry_cannot_publish_an_id_number(server: &Server) {
     }
 
     post("身份证990104********0120。电话 13904319876，账号 220501378636000001。").ok(201);
+    post("加装电梯施工许可证编号 990104202603150101").ok(201);
 }
 
 stories!(

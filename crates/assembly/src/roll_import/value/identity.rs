@@ -206,9 +206,11 @@ fn read_birth_date(number: &str) -> Option<Date> {
     (born.year() >= 1850).then_some(born)
 }
 
-/// Whether the text has the length of an ID card number, and a date of birth in the right place.
+/// Whether the text is an ID card number, even one with a typo. Permit numbers also have 18 digits
+/// with a date in the same place, so a recent date counts only with the right check digit.
 pub(in crate::roll_import) fn resembles_card(text: &str) -> bool {
-    text.len() == 18 && read_birth_date(text).is_some_and(|born| born.year() < 2100)
+    is_card(text)
+        || text.len() == 18 && read_birth_date(text).is_some_and(|born| born.year() < 2010)
 }
 
 /// Whether the text is a valid 18-digit ID card number.
