@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use actix_web::rt::time::timeout;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, SemaphorePermit};
 use yepiao_flows::accounts::program_tokens;
 
 use crate::http::call::Call;
@@ -24,6 +24,14 @@ pub(crate) struct ReservationQueue {
 impl Default for ReservationQueue {
     fn default() -> Self {
         Self { token_entrance: Arc::new(Semaphore::new(1)), turn: Arc::new(Semaphore::new(1)) }
+    }
+}
+
+impl ReservationQueue {
+    /// Waits until no import is loaded. A job that needs all memory workers calls this first, or it
+    /// would hold the idle worker for as long as the import takes.
+    pub(super) async fn take_turn(&self) -> Option<SemaphorePermit<'_>> {
+        self.turn.acquire().await.ok()
     }
 }
 

@@ -142,6 +142,7 @@ impl Call {
         let bytes = if is_public_pdf { self.strip_pdf(bytes).await? } else { bytes };
 
         // The queued uploads need memory too, which leaves none for a spreadsheet at the same time.
+        let _no_import = self.service.reservation_queue().take_turn().await.ok_or_else(busy)?;
         let job = move || files::sanitise(&PictureEncoder, kind, &bytes);
         let result = self.service.memory_workers().run_alone(job).await.ok_or_else(busy)?;
         result.map_err(|refusal| self.problem(refusal.into()))
