@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { sourceOf } from '../src/audit/input.ts';
 import { auditRecord } from '../src/audit/record/audit.ts';
 import { warningsOf } from '../src/audit/record/warnings.ts';
-import { decisionsOf, exposureOf, remarksOf, explainSecondTally } from '../src/verify/remarks.ts';
+import { decisionsOf, remarksOf, explainSecondTally } from '../src/verify/remarks.ts';
 import type { RecordView } from '../src/verify/work/messages.ts';
 import { Remembering, unpack } from './archives.ts';
 
@@ -21,18 +21,10 @@ const told = (all: readonly { readonly zh: string; readonly en: string }[], zh: 
 };
 
 describe('beside a result', () => {
-  it('how long people could vote, who made the credentials, what is assumed, whose area is known', async () => {
+  it('how long people could vote, who made the credentials, what is assumed', async () => {
     const remarks = remarksOf(await view('simulated-papers.zip'));
     told(remarks, '是假定的', 'are assumptions');
-    told(remarks, '的面积与别人都不同', 'have a unique floor area');
-    told(remarks, '可能推算出个别住户的选择', "can reveal a household's choice");
     told(remarks, '怎样核验是不是本人', 'were identified');
-  });
-
-  it('says nothing about unique areas if nobody has one', async () => {
-    const report = await view('simulated-papers.zip');
-    const remarks = remarksOf({ ...report, remarks: { ...report.remarks, uniqueAreas: 0 } });
-    expect(remarks.filter(({ en }) => en.includes('unique floor area'))).toEqual([]);
   });
 
   it('that entries were lost, before a result can weigh them: as a warning, which is not folded away with the rest', async () => {
@@ -43,16 +35,6 @@ describe('beside a result', () => {
 
   it('that the weak way to recognise voters is weak', async () => {
     told(remarksOf(await view('remarks-the_weak_way_to_recognise_voters_is_called_so.zip')), '知道这四位的人都能冒充', 'are weak proof');
-  });
-
-  it('which totals show a choice', async () => {
-    const { remarks, ...report } = await view('remarks-choices_that_the_totals_show_are_told.zip');
-    expect(remarks.exposed.length).toBeGreaterThan(0);
-    told(remarksOf({ remarks, ...report }), '网上投票的人里，只有 1 人选了“反对”。合计里也公布面积，由面积看得出这个人是哪一户', 'the area reveals which home');
-    told(exposureOf({ remarks, ...report }), '用手机投票的 6 人中，至少 6 人', 'at least 6 of the 6 who voted by phone');
-    const before = (counting: number) => exposureOf({ remarks, ...report, log: { ...report.log, counting, papers: 0 }, exposedVoters: {} });
-    told(before(199), '只有 199 人，不到 200 人', 'fewer than 200');
-    expect(before(200)).toEqual([]);
   });
 
   it('the second tally, never as the result', async () => {

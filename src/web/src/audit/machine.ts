@@ -127,8 +127,8 @@ export function recordObject(file: string, report: RecordReport): object {
 }
 
 /** What has to be said beside a result. */
-function remarksObject({ remarks, opening, exposedVoters }: RecordReport): object {
-  const { rules, parking, window: voting, uncosigned, uniqueAreas, fewPapers, levels, exposed, second } = remarks;
+function remarksObject({ remarks, opening }: RecordReport): object {
+  const { rules, parking, window: voting, uncosigned, levels, second } = remarks;
   return {
     rules: rules ?? null,
     parking: parking ? writeRollTotals(parking) : null,
@@ -137,17 +137,7 @@ function remarksObject({ remarks, opening, exposedVoters }: RecordReport): objec
       : null,
     uncosigned,
     made_by: opening?.credentials.madeBy ?? null,
-    unique_areas: uniqueAreas,
-    few_papers: fewPapers,
     levels: Object.fromEntries([...levels].map(([level, weight]) => [level, writeWeight(weight)])),
-    exposed: exposed.map(({ item, answer, apart, chosenBy, among }) => ({
-      item,
-      answer: answer ?? null,
-      apart,
-      chosen_by: chosenBy,
-      among,
-    })),
-    exposed_voters: { electronic: exposedVoters.electronic ?? null, paper: exposedVoters.paper ?? null },
     second: second ? { silent: writeWeight(second.silent), items: second.items } : null,
   };
 }

@@ -1,38 +1,15 @@
 /** What has to be said beside a result, in the words of `yepiao verify`: a paragraph each. */
-import type { ItemResult, OptionTotals } from '../audit/record/decide.ts';
-import type { Exposed } from '../audit/record/remarks.ts';
 import type { Identification } from '../audit/record/rules.ts';
 import type { Weight } from '../audit/outcome/weight.ts';
 import { said, shown, type Said } from '../audit/said.ts';
-import { describeChannels, TOTALS_MAY_SHOW } from '../base/secrecy.ts';
 import { KEYS } from '../public/items/words.ts';
 import { area, people } from './figures.ts';
 import { areBallotsSigned, isPaperOnly } from './paper-only.ts';
-import { nameOf, W } from './words.ts';
+import { W } from './words.ts';
 import type { RecordView } from './work/messages.ts';
 
-/** Answers that are listed; the report for machines has all of them. */
-const LISTED = 20;
-
 /** Everything else; empty if there is nothing. */
-export function remarksOf(report: RecordView): Said[] {
-  const isSigned = areBallotsSigned(report);
-  const exposed = isSigned ? [] : report.remarks.exposed;
-  const items = report.items ?? [];
-  const more = exposed.length - LISTED;
-  return [
-    ...parking(report),
-    ...assumed(report),
-    ...maker(report),
-    ...levels(report),
-    ...unique(report),
-    ...(isSigned ? [] : [TOTALS_MAY_SHOW]),
-    ...exposed.slice(0, LISTED).map((own) => shownBy(own, items[own.item])),
-    ...(more > 0
-      ? [said(`还有 ${more} 处这样的合计，保存检查报告可看全部`, `and ${more} more such totals; the JSON report lists all of them`)]
-      : []),
-  ];
-}
+export const remarksOf = (report: RecordView): Said[] => [...parking(report), ...assumed(report), ...maker(report), ...levels(report)];
 
 const figures = (weight: Weight): Said =>
   said(
@@ -101,35 +78,6 @@ export function levels({ remarks, log, disclosure }: RecordView): Said[] {
       `How voters were identified: ${each.map(({ en }) => en).join(', ')}.${weak.en}`,
     ),
   ];
-}
-
-function unique({ participation, remarks }: RecordView): Said[] {
-  const entitled = Number(participation?.entitled.people ?? 0n);
-  if (entitled === 0 || remarks.uniqueAreas === 0) return [];
-  const own = remarks.uniqueAreas;
-  const percent = Math.floor((own * 100) / entitled);
-  return [
-    said(
-      `${entitled} 位业主中有 ${own} 位（${percent}%）的面积与别人都不同：从公开记录看得出他们投没投、什么时候投的。`,
-      `${own} of ${entitled} owners (${percent}%) have a unique floor area, so the log shows whether and when they voted.`,
-    ),
-  ];
-}
-
-/** For how many voters a choice follows from the totals, or may. */
-export const exposureOf = ({ log, exposedVoters, disclosure }: RecordView): Said[] =>
-  areBallotsSigned({ disclosure }) ? [] : describeChannels({ electronic: { voters: log.counting, exposed: exposedVoters.electronic }, paper: { voters: log.papers, exposed: exposedVoters.paper } });
-
-function shownBy({ item, answer, apart, chosenBy, among }: Exposed, of: ItemResult | undefined): Said {
-  const option: OptionTotals | undefined = answer === undefined ? undefined : of?.options[answer];
-  const name = option && of && nameOf(of, option.name);
-  const chose = name ? said(`选了“${shown(name.zh)}”`, `chose “${shown(name.en)}”`) : said('投了空白票', 'left it blank');
-  const group = apart === 'electronic' ? said('网上投票的人', 'online') : said('投纸质选票的人', 'on paper');
-  const [zh, en] = [`第 ${item + 1} 项：${group.zh}`, `Item ${item + 1}: of those who voted ${group.en},`];
-  if (chosenBy === 'all') return said(`${zh}全都${chose.zh}，所以他们这一项的选择是看得出的。`, `${en} everybody ${chose.en}, so their choice is known.`);
-  const few = chosenBy === 'one' ? said('里，只有 1 人', 'only one') : said('里，除了 1 人都', 'all but one');
-  const home = among > 1 ? said(`是 ${among} 户中的一户`, `that it is one of ${among} homes`) : said('是哪一户', 'which home it is');
-  return said(`${zh}${few.zh}${chose.zh}。合计里也公布面积，由面积看得出这个人${home.zh}。`, `${en} ${few.en} ${chose.en}. Totals are published by area too, and the area reveals ${home.en}.`);
 }
 
 /** Every ballot that was taken out, by whom and why, and why the poll was cancelled. */

@@ -17,10 +17,6 @@ export const DEMAND = said('要求：', 'required: ');
 export const W = {
   title: said('核对选举档案', 'Verify a result'),
   invitation: said('自己核对票数', 'Count the votes yourself'),
-  whyExposed: said(
-    '法律要求按面积公布合计，而各户面积不同，所以有时能倒推出来。这不影响结果有效。',
-    'The law requires totals by floor area. Homes differ in size, so a total can sometimes reveal how a household voted. The result is still valid.',
-  ),
   intro: said(
     '选举档案是一次表决的全部记录，装在一个文件里（record.zip），结果公布后在公开页的“文件下载”里。打开它，这一页就从头核对每张选票、每个签名、合计和法定比例。单独的选票档案（.bel）也能打开。',
     'The record (record.zip) contains all of a poll’s data. You can download it from the public page once the result is published. Open it here to check every ballot and signature, the totals and the legal majorities. You can also open a ballot archive (.bel).',

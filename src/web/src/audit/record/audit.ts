@@ -34,10 +34,9 @@ import type { Opening } from './opening.ts';
 import type { Package } from './package.ts';
 import { openContainer, type NotARecord } from './reader.ts';
 import { Rebuild } from './rebuild.ts';
-import { countExposedVoters } from './exposure.ts';
 import { labelExtent } from './agenda.ts';
 import { NO_REMARKS, remarksOf } from './remarks.ts';
-import { isRecordValid, isStageAtLeast, type RecordReport, type RecordStage } from './report.ts';
+import { isStageAtLeast, type RecordReport, type RecordStage } from './report.ts';
 import type { MaskedRoll } from './roll.ts';
 import type { Rules } from './rules.ts';
 import { readRulings, type Ruling } from './rulings.ts';
@@ -263,7 +262,7 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
 
   const reached = (check: RecordCheck): boolean =>
     check === 'paper' ? isCounted : isStageAtLeast(stage, NEEDED[check] ?? 'closed');
-  const report: RecordReport = {
+  return {
     checks: work.trays.close(RECORD_ORDER, reached),
     archives: [people.report, area.report],
     stage,
@@ -305,9 +304,7 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     ...(lostVotes && { lostVotes }),
     envelopes,
     election: people.facts.election && people.facts.setup.election,
-    exposedVoters: {},
   };
-  return history && isRecordValid(report) ? { ...report, exposedVoters: countExposedVoters(history, sides, count?.sheet ?? sheet) } : report;
 }
 
 /** The stage from which on a check has something to look at; the others always. */

@@ -17,7 +17,6 @@ import type { EnvelopeCounts } from './envelopes.ts';
 import type { Loss } from './losses.ts';
 import type { LostVotes } from './lost.ts';
 import type { Opening } from './opening.ts';
-import type { ExposedVoters } from './exposure.ts';
 import type { Remarks } from './remarks.ts';
 import type { Ruling } from './rulings.ts';
 import type { Supplement } from './supplement.ts';
@@ -79,8 +78,6 @@ export interface RecordReport {
   readonly disclosure: Disclosure | undefined;
   /** What has to be said beside the result although nothing is wrong. */
   readonly remarks: Remarks;
-  /** For how many voters a choice follows from the totals; nothing unless the record is valid. */
-  readonly exposedVoters: ExposedVoters;
   /** What the trustees must sign, recomputed. */
   readonly statement: string | undefined;
   /** The sums that the statement names. */

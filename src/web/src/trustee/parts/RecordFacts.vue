@@ -1,15 +1,13 @@
 <script setup lang="ts">
 /** Summarises the record that the trustee is about to sign. */
-import { ShieldCheck, TriangleAlert } from 'lucide';
+import { ShieldCheck } from 'lucide';
 import { computed } from 'vue';
 import { NO_FACTS } from '../../audit/disclosure/facts.ts';
 import { describeFacts } from '../../audit/disclosure/sentences.ts';
 import { showLine } from '../../audit/record/warnings.ts';
 import { shown } from '../../audit/said.ts';
 import { area, people } from '../../base/figures.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import { describeChannels } from '../../base/secrecy.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import FilePick from '../../verify/parts/FilePick.vue';
 import type { RecordView } from '../../verify/work/messages.ts';
@@ -47,19 +45,9 @@ const facts = computed((): Bilingual[] => {
     ...describeFacts(report.statedFacts ?? NO_FACTS).map(showLine),
   ];
 });
-const exposure = computed(() =>
-  describeChannels({
-    electronic: { voters: report.log.counting },
-    paper: { voters: report.log.papers, exposed: report.exposedVoters.paper },
-  }),
-);
 const CHECK_TURNOUT = bilingual(
   '参加表决的人数和面积，应当和公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他保管人，或者街道、社区。',
   'The turnout by number of owners and by area should match the figures on the public page. If it does not, stop and ask the other trustees or the subdistrict office.',
-);
-const GO_ON = bilingual(
-  '合计依法必须公布：人数和面积对得上，就可以往下做。请不要对外说哪一户是怎么投票的。',
-  'The totals must be published by law. If the headcount and area match, continue. Do not reveal any home’s voting method.',
 );
 </script>
 
@@ -73,10 +61,6 @@ const GO_ON = bilingual(
     {{ t(CHECK_TURNOUT) }}
     <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ t(TEXTS.result) }}</a>
   </p>
-  <p v-for="(warning, at) in exposure" :key="at" class="note warn">
-    <AppIcon :icon="TriangleAlert" />{{ t(warning) }}
-  </p>
-  <p v-if="exposure.length > 0">{{ t(GO_ON) }}</p>
   <FoldPart :title="t(TEXTS.kept)" :icon="ShieldCheck">
     <p v-if="held.length === 0">{{ t(TEXTS.noneKept) }}</p>
     <FilePick :label="TEXTS.takeKept" @files="takeFiles" />

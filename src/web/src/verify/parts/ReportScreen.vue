@@ -1,16 +1,14 @@
 <script setup lang="ts">
 /** Shows an audit's verdict, any failures, the user's ballot and the result. Other details are collapsed. */
-import { Eye, ListChecks } from 'lucide';
+import { ListChecks } from 'lucide';
 import { computed } from 'vue';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
 import { keyFactsOf, notesOf, warningsOf } from '../../audit/record/warnings.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveBytes } from '../../base/save.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { ownTracker } from '../../public/check/own.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
-import { exposureOf } from '../remarks.ts';
 import { describePoll } from '../sheet/poll.ts';
 import WarningList from '../sheet/WarningList.vue';
 import { W as VERIFY_TEXTS } from '../words.ts';
@@ -103,10 +101,6 @@ function save(): void {
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
     <p v-for="(line, index) in notesOf(record)" :key="`note${index}`">{{ t(line) }}</p>
     <p v-for="(line, index) in keyFactsOf(record)" :key="`fact${index}`" class="hint">{{ t(line) }}</p>
-    <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note">
-      <AppIcon :icon="Eye" />{{ t(sentence) }}
-    </p>
-    <p v-if="exposureOf(record).length > 0" class="soft">{{ t(VERIFY_TEXTS.whyExposed) }}</p>
   </template>
   <ArchiveTotals v-else-if="opened.kind === 'archive'" :report="opened.report" :valid="opened.valid" />
 

@@ -12,7 +12,7 @@ import { tagOf } from '../../public/result/verdict.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
-import { exposureOf, levels } from '../remarks.ts';
+import { levels } from '../remarks.ts';
 import { areBallotsSigned, describePlatform, isPaperOnly } from '../paper-only.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited, Held, RecordView } from '../work/messages.ts';
@@ -158,7 +158,6 @@ function listNotes(report: RecordView): Bilingual[] {
     ...detailsOf(report),
     ...levels(report),
     ...(assumed > 0 ? [assumptions] : []),
-    ...exposureOf(report),
   ];
 }
 
