@@ -13,11 +13,32 @@ import { Fault } from './fault.ts';
 import { digestOfText } from './hash.ts';
 import { readSorted, writeSorted, type Json } from './json.ts';
 
-/** What a document is; the supplement shares the certificate’s key. */
-export type Purpose = 'certificate' | 'paper' | 'supplement';
+const MIB = 2 ** 20;
 
-/** The longest document that is read, in bytes (protocol.md Part I section 13). */
-const MAX_BYTES = { certificate: 64 * 2 ** 20, paper: 2 * 2 ** 20, supplement: 256 * 2 ** 10 } as const;
+/**
+ * Each kind of document, with the name in its `typ` and its maximum length in bytes (protocol.md Part I sections 13 and
+ * 22). The tally sheets have their own key, and all others share the certificate's.
+ */
+const PURPOSES = {
+  certificate: { name: 'certificate-v1', most: 64 * MIB },
+  paper: { name: 'paper-v1', most: 2 * MIB },
+  supplement: { name: 'supplement-v1', most: MIB / 4 },
+  'public-certificate': { name: 'certificate-v2', most: 64 * MIB },
+  'public-paper': { name: 'paper-v2', most: 2 * MIB },
+  'public-supplement': { name: 'supplement-v2', most: MIB / 4 },
+  facts: { name: 'facts-v1', most: MIB / 4 },
+  approvals: { name: 'approvals-v1', most: 32 * MIB },
+} as const;
+
+export type Purpose = keyof typeof PURPOSES;
+
+const typeOf = (purpose: Purpose): string => `yepiao-${PURPOSES[purpose].name}+jws`;
+
+/** Whether a document's header claims this purpose. It verifies nothing, and needs only the start of the document. */
+export function claimsPurpose(purpose: Purpose, text: string): boolean {
+  const [header = ''] = text.split('.', 1);
+  return textOf(fromBase64url(header) ?? new Uint8Array())?.includes(`"typ":"${typeOf(purpose)}"`) ?? false;
+}
 
 /** A key's name, `kid`: the thumbprint of RFC 7638 of its JWK. */
 export const keyId = (key: VerifyingKey): string =>
@@ -32,14 +53,14 @@ export function jwsPayload(purpose: Purpose, key: VerifyingKey, bytes: Uint8Arra
   const refuse = (what: string, detail: Detail): never => {
     throw new Fault('jws', what, detail);
   };
-  const most = MAX_BYTES[purpose];
+  const { most } = PURPOSES[purpose];
   if (bytes.length > most) refuse(`longer than ${most} bytes`, ['tooLong', most]);
   const parts = textOf(bytes)?.split('.') ?? [];
   const [header, payload, signature] = parts;
   if (header === undefined || payload === undefined || signature === undefined || parts.length > 3) {
     return refuse('expected three parts separated by dots', ['jwsLayout']);
   }
-  const only = { alg: 'EdDSA', kid: keyId(key), typ: `yepiao-${purpose}-v1+jws` } as const;
+  const only = { alg: 'EdDSA', kid: keyId(key), typ: typeOf(purpose) } as const;
   if (header !== base64url(utf8(writeSorted(only)))) {
     const member = memberThatDiffers(header, only);
     refuse(`the header does not match this purpose and key (${member})`, ['jwsHeader', member]);

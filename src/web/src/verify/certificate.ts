@@ -1,8 +1,9 @@
 /**
  * Handles a signed tally opened without its record. It cannot be verified, since it contains neither ballots nor a key.
  */
-import { fromBase64url, hex, textOf } from '../crypto/bytes.ts';
+import { hex } from '../crypto/bytes.ts';
 import { digestOfText } from '../crypto/hash.ts';
+import { claimsPurpose } from '../crypto/jws.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { groupDigits } from './sheet/sheet.ts';
 
@@ -10,9 +11,8 @@ const MAX_HEADER = 256;
 const MAX_CERTIFICATE = 8 << 20;
 
 export async function isCertificate(file: Blob): Promise<boolean> {
-  const [encoded = ''] = (await file.slice(0, MAX_HEADER).text()).split('.');
-  const header = textOf(fromBase64url(encoded) ?? new Uint8Array()) ?? '';
-  return file.size <= MAX_CERTIFICATE && header.includes('"typ":"yepiao-certificate-v1+jws"');
+  const start = await file.slice(0, MAX_HEADER).text();
+  return file.size <= MAX_CERTIFICATE && (claimsPurpose('certificate', start) || claimsPurpose('public-certificate', start));
 }
 
 export async function explainCertificate(file: Blob): Promise<Bilingual> {

@@ -184,6 +184,7 @@ export function followsEnd(end: LogEnd, leaf: Leaf): LogEnd | Said {
         (leaf.state === 'cancelled' ? wordsFault('reason', leaf.reason ?? '') : undefined);
       return fault ?? { ...end, time: leaf.time, state: leaf.state };
     }
+    case 'facts':
     case 'notice':
     case 'objection':
       return { ...end, time: leaf.time };
@@ -332,6 +333,8 @@ export class Replay {
           stateFault(this.states[this.states.length - 1], leaf.state, this.closed !== undefined) ??
           (leaf.state === 'cancelled' ? wordsFault('reason', leaf.reason ?? '') : undefined)
         );
+      case 'facts':
+        return said('这种格式的公开记录不能有这一条', 'this format has no facts entries');
       case 'open':
       case 'notice':
       case 'objection':
@@ -435,6 +438,7 @@ export class Replay {
       case 'notice':
         if (!this.notices.has(leaf.sha256)) this.notices.set(leaf.sha256, index);
         break;
+      case 'facts':
       case 'objection':
     }
   }

@@ -29,6 +29,8 @@ export type Entry =
   | { readonly type: 'close' }
   /** The paper ballots were counted; a notice was posted; an objection was raised or answered. */
   | { readonly type: 'sheet' | 'notice' | 'objection'; readonly sha256: string }
+  /** The facts to disclose with the result, in head counts, and the digests of their exact copy and of `turnout.json`. */
+  | { readonly type: 'facts'; readonly facts: Json; readonly exact: string; readonly turnout: string }
   /** The poll has come to another state. */
   | { readonly type: 'state'; readonly state: State; readonly reason?: string };
 
@@ -85,6 +87,11 @@ function shape(value: Json): Leaf {
     case 'objection': {
       const fields = leaf.fields([...COMMON, 'sha256']);
       return { ...common(fields), type, sha256: hash(fields.sha256) };
+    }
+    case 'facts': {
+      const fields = leaf.fields([...COMMON, 'exact', 'facts', 'turnout']);
+      const { facts } = value as { readonly facts: Json };
+      return { ...common(fields), type, facts, exact: hash(fields.exact), turnout: hash(fields.turnout) };
     }
     case 'state': {
       const fields = leaf.fields([...COMMON, 'state'], ['reason']);

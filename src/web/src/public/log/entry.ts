@@ -17,6 +17,8 @@ export function leafOf(entry: string): Leaf | undefined {
   }
 }
 
+const FACTS = said('记下结果需要说明的情况', 'the facts disclosed with the result');
+
 export function entrySaid(leaf: Leaf): Said {
   switch (leaf.type) {
     case 'open':
@@ -37,8 +39,10 @@ export function entrySaid(leaf: Leaf): Said {
       return said('张贴了一份公告', 'a notice was posted');
     case 'objection':
       return said('提出或答复了一条异议', 'an objection was raised or answered');
+    case 'facts':
+      return FACTS;
     case 'state': {
-      if (/^yepiao\/(disclosure|addenda)\/v1 /.test(leaf.reason ?? '')) return said('记下结果需要说明的情况', 'the facts disclosed with the result');
+      if (/^yepiao\/(disclosure|addenda)\/v1 /.test(leaf.reason ?? '')) return FACTS;
       const name = STATES[leaf.state] ?? said(leaf.state, leaf.state);
       const reason = leaf.reason === undefined ? said('', '') : said(`：${leaf.reason}`, `: ${leaf.reason}`);
       return said(`进入：${name.zh}${reason.zh}`, `${name.en}${reason.en}`);
