@@ -15430,50 +15430,6 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/secrecy":
-    get:
-      tags:
-      - counting
-      summary: Estimate how much the totals reveal about individual choices.
-      description: |-
-        The response contains only counts of voters, never an area or an address. The figures for paper
-        ballots are available once two tellers agree, and those for electronic ballots once the poll is
-        counted. Canvassers have no access.
-
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
-
-        **Read-only tokens:** accepted.
-      operationId: counting_show_secrecy
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      responses:
-        "200":
-          description: The numbers
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Secrecy"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/shares":
     get:
       tags:
@@ -39733,28 +39689,6 @@ components:
         unit:
           $ref: "#/components/schemas/Address"
           description: The flat on the slip.
-    ExposedVoters:
-      type: object
-      description: A group of voters whose votes are added up into one total.
-      required:
-      - voters
-      - few
-      properties:
-        exposed:
-          type: integer
-          format: int64
-          description: |-
-            The minimum number of voters whose choice can be derived from the totals. There may be more,
-            so 0 does not guarantee secrecy. Present only for `electronic` and `paper`, once their
-            totals are known.
-          minimum: 0
-        few:
-          type: boolean
-          description: Whether there are 1 to 199 voters. The totals of such a small group often reveal choices.
-        voters:
-          type: integer
-          format: int64
-          minimum: 0
     ExtentPart:
       type: object
       description: A whole building, or one of its stairwells.
@@ -48438,13 +48372,9 @@ components:
       - balance
       - tellers
       - questions
-      - difference_shows_choices
       properties:
         balance:
           $ref: "#/components/schemas/PaperBalance"
-        difference_shows_choices:
-          type: boolean
-          description: Whether comparing a recount's totals with the first sheet would reveal somebody's vote.
         questions:
           type: array
           items:
@@ -48497,7 +48427,6 @@ components:
       - differences
       - agreed
       - begun_anew
-      - shows_choices
       properties:
         agreed:
           type: boolean
@@ -48579,9 +48508,6 @@ components:
           description: |-
             The serials of envelopes that were lost or disowned, and replaced. Take them out of the box,
             keep them sealed and count them as void. Missing if there are none.
-        shows_choices:
-          type: boolean
-          description: Whether so few people voted on paper that the totals may reveal a choice.
     PapersIssued:
       type: object
       description: Issued paper ballots.
@@ -51523,15 +51449,7 @@ components:
       description: All stairwells.
       required:
       - items
-      - few_voters
       properties:
-        few_voters:
-          type: integer
-          format: int64
-          description: |-
-            A poll with fewer voters than this gets a warning, because its totals can reveal individual
-            choices.
-          minimum: 0
         items:
           type: array
           items:
@@ -52246,29 +52164,6 @@ components:
       enum:
       - approve
       - decline
-    Secrecy:
-      type: object
-      description: How much the totals of a poll can reveal about individual choices.
-      required:
-      - entitled
-      - unique_areas
-      - electronic
-      - paper
-      properties:
-        electronic:
-          $ref: "#/components/schemas/ExposedVoters"
-          description: Voters with a counted electronic ballot.
-        entitled:
-          $ref: "#/components/schemas/ExposedVoters"
-          description: All voters who are entitled to vote. Their number is 0 until the voter list is frozen.
-        paper:
-          $ref: "#/components/schemas/ExposedVoters"
-          description: Voters with a counted paper ballot.
-        unique_areas:
-          type: integer
-          format: int64
-          description: The number of voters whose area differs from that of every other voter.
-          minimum: 0
     SeenPerson:
       type: object
       description: A person identified by a real-name service.
@@ -53456,7 +53351,7 @@ components:
           description: |-
             `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
             `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
-            `namesakes_unanswered`, `few_voters`, `long_holiday`, `holidays_missing`,
+            `namesakes_unanswered`, `long_holiday`, `holidays_missing`,
             `unsupported_place`, `committee_size`, `platform_not_counted`, `choices_to_post`,
             `partial_result`, `rules_not_adopted`,
             `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,

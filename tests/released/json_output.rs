@@ -16,6 +16,13 @@ const WORDS: [&str; 5] = ["text", "message", "says", "zh", "en"];
 const CORRECTED: &str = "/remarks/window/until: was";
 /// Release d4bfe4e6 wrongly warned about envelopes that came from a ballot box in the ordinary way.
 const FALSE_ALARM: &str = "entered later by two tellers or taken from sealed boxes";
+/// Version 0.8.0 no longer calculates which choices the totals expose.
+const REMOVED: [&str; 4] = [
+    "/remarks/unique_areas: gone",
+    "/remarks/few_papers: gone",
+    "/remarks/exposed: gone",
+    "/remarks/exposed_voters: gone",
+];
 
 /// Reports each missing or changed value. Added fields are ignored.
 fn compare(words: &[&str], at: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
@@ -72,6 +79,7 @@ pub(crate) fn check_output(
     let mut found = differences(&old, &serde_json::from_slice(&out.stdout).unwrap());
     // Remarks used to repeat their `level` in this field, which was never documented.
     found.retain(|line| !line.ends_with("/warning: gone"));
+    found.retain(|line| !REMOVED.contains(&line.as_str()));
     found.retain(|line| release.commit != "e0d8f23" || !line.starts_with(CORRECTED));
     assert!(found.is_empty(), "{}, yepiao {command}:\n{}", release.commit, found.join("\n"));
 }

@@ -68,8 +68,6 @@ pub enum Finding {
     NoSpareTrustee,
     /// The list of the new committee's officers has not been uploaded.
     OfficersMissing,
-    /// The poll's scope has only this many voters.
-    FewVoters(u64),
     /// This many duplicate names on the roll have not been resolved as one person or several.
     NamesakesUnanswered(usize),
     /// This secondary source says that online voting must use the government's platform.
@@ -187,7 +185,6 @@ impl Finding {
             Self::SingleTrustee => "single_trustee",
             Self::NoSpareTrustee => "no_spare_trustee",
             Self::OfficersMissing => "officers_missing",
-            Self::FewVoters(_) => "few_voters",
             Self::NamesakesUnanswered(_) => "namesakes_unanswered",
             Self::OfficialPlatform(_) | Self::PlatformPrescribed(_) => "official_platform",
             Self::PlatformNotCounted => "platform_not_counted",
@@ -325,12 +322,6 @@ impl Finding {
             Self::NamesakesUnanswered(count) => [
                 format!("名册上有 {count} 组同名业主还没有核对"),
                 format!("Names on the roll that may be one owner counted twice: {count}"),
-            ],
-            Self::FewVoters(count) => [
-                format!("表决范围内只有 {count} 位业主，从公布的面积合计可能推算出谁投了什么"),
-                format!(
-                    "Only {count} owners can vote, so the published area totals may reveal how they voted"
-                ),
             ],
             Self::OfficialPlatform(source) => [
                 format!("据一份第二手资料，网上表决要用政府的平台，在这里用手机投的票可能不被认可。依据：{source}"),
@@ -542,11 +533,6 @@ impl Finding {
                 "一个人有几套房也只算一人，多算了可能使表决结果出错。请到名册的“同名业主”里核对",
                 "An owner of several flats counts as one person, so the result could be wrong. \
                  Check these names under Namesakes on the roll",
-            ],
-            Self::FewVoters(_) => [
-                "各户面积不同，人越少越容易推算，加密也防不住。请事先告诉业主，不要承诺保密",
-                "Flats can be identified by their area, even though ballots are encrypted. Tell \
-                 the owners beforehand, and do not promise secrecy",
             ],
             Self::Undelivered(_) => [
                 "送到的请在计票完成以前登记，以后不能再补；送不到的，只有在投票截止以前才能公告送达",

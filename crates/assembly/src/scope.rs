@@ -7,9 +7,6 @@ use yepiao_election::package::{Part, extent_label};
 
 use crate::notice::{Kind, Notice, Part as NoticePart};
 
-/// With fewer voters than this, the totals by area often show who chose what.
-pub const FEW_VOTERS: u64 = 30;
-
 /// Addresses a draft notice to the owners in scope, and states that only they may vote.
 pub fn add_to_notice(notice: &mut Notice, scope: &[Part]) {
     if scope.is_empty() {

@@ -42,7 +42,6 @@ pub mod envelope;
 // Only the service signs and packs evidence.
 #[cfg_attr(not(feature = "service"), allow(dead_code))]
 pub mod evidence;
-pub mod exposure;
 pub mod extract;
 pub mod jcs;
 pub mod json;

@@ -15,9 +15,7 @@ use yepiao_election::weight::{SquareMetres, Weight};
 use super::required;
 use crate::cli::terminal::{print, print_error, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::verify::{
-    address, audited, describe_exposure, describe_losses, entries, parse_saved_note,
-};
+use crate::cli::verify::{address, audited, describe_losses, entries, parse_saved_note};
 use crate::cli::{CommandError, Exit, vault};
 
 /// The size limit for a checkpoint, which allows for many cosigners.
@@ -135,7 +133,7 @@ struct Material {
     report: RecordReport,
     /// The number of saved checkpoints that match the log.
     matching_checkpoints: usize,
-    /// Warnings about lost entries and about totals that reveal individual choices.
+    /// Warnings about lost entries.
     warnings: Vec<String>,
 }
 
@@ -158,8 +156,7 @@ impl Material {
         let path = required(matches, "record")?;
         let (_, audited) = audited(path, lang)?;
         let known = KnownLog::of(matches, &audited, lang)?;
-        let warnings =
-            [describe_losses(&audited, lang), describe_exposure(&audited, lang)].concat();
+        let warnings = describe_losses(&audited, lang);
         let AuditedRecord { report, decryption, .. } = audited;
 
         let reject = |text: &str| {

@@ -39,8 +39,8 @@ use input::ErrorTracker;
 pub(super) use input::{FileError, Input};
 use progress::Line;
 pub(super) use record::{
-    OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_exposure, describe_losses,
-    entries, names_other_poll, parse_saved_note, read_note,
+    OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_losses, entries,
+    names_other_poll, parse_saved_note, read_note,
 };
 use subject::{Contents, Subject};
 use yepiao_election::audit::{Report, audit};

@@ -1,7 +1,6 @@
 //! The notes that accompany a valid result.
 
 use yepiao::election::channels::line::Channel;
-use yepiao::election::record::{ChosenBy, ExposedChoice, TallyPart};
 use yepiao::election::rules::Identification;
 use yepiao::election::weight::Weight;
 
@@ -10,31 +9,16 @@ use crate::bundles::workspace::{Workspace, strip_whitespace};
 use crate::bundles::world::{AREAS, Setup, World};
 
 #[test]
-fn warns_when_totals_reveal_individual_choices() {
+fn notes_cover_the_rules_the_voting_period_and_how_voters_were_identified() {
     crate::keep::pin_record_name("remarks-choices_that_the_totals_show_are_told");
 
     let world = World::new();
     let scenario = Scenario::honest(&world);
     let remarks = scenario.build().audit().report.remarks;
 
-    // Voters 0 and 3 have the same area.
-    assert_eq!(remarks.unique_areas, 6);
-    assert!(remarks.few_papers);
     let levels: Vec<(Identification, u64)> =
         remarks.levels.iter().map(|(level, weight)| (*level, weight.people)).collect();
     assert_eq!(levels, [(Identification::Sms, 6), (Identification::Witness, 1)]);
-
-    let one = |answer, apart| ExposedChoice {
-        item: 0,
-        answer: Some(answer),
-        apart,
-        chosen_by: ChosenBy::One,
-        among: 1,
-    };
-    assert_eq!(
-        remarks.exposed,
-        [one(1, TallyPart::Electronic), one(2, TallyPart::Electronic), one(0, TallyPart::Paper)]
-    );
 
     assert_eq!(remarks.second, None, "these rules have none");
     assert_eq!(remarks.uncosigned, ["jiedao.example.cn/w1"]);
@@ -53,15 +37,12 @@ fn warns_when_totals_reveal_individual_choices() {
     let en = report_in("en");
     for words in [
         "投票资格码由投票系统以外的人制作",
-        "8 位业主中有 6 位（75%）的面积与别人都不同",
-        "用纸质选票投票的 1 人中，至少 1 人的某项选择可以从合计推算出来",
         "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择",
         "规则        全国（national）",
         "投票历时 0 天 0 小时，规则是 5 到 60 天",
         "约定的见证人没有在公开记录的防改码上签名：jiedao.example.cn/w1",
         "没有法律出处，是假定的：extension、",
         "怎样核验是不是本人：短信验证码 6 人，纸质选票在信封上签名 1 人",
-        "第 1 项“反对”，网上只有 1 人选：由面积看得出是哪一户",
     ] {
         assert!(zh.contains(&strip_whitespace(words)), "{words}\n{zh}");
     }
@@ -69,31 +50,16 @@ fn warns_when_totals_reveal_individual_choices() {
     for words in [
         "The credentials were generated outside the service",
         "1 person,",
-        "6 of 8 owners (75%) have a unique floor area",
-        "For at least 6 of the 6 who voted by phone, at least one choice could be deduced from the totals",
         "Voting lasted 0 days and 0 hours, but the rules require 5 to 60 days",
         "did not cosign the checkpoint: jiedao.example.cn/w1",
-        "Item 1, against: chosen by 1 (electronic); the area identifies the home",
     ] {
         assert!(en.contains(&strip_whitespace(words)), "{words}\n{en}");
     }
     assert!(["另计", "其中纸质", "看不出选了什么"].iter().all(|words| !zh.contains(words)), "{zh}");
 
-    let exposed = |zip: &[u8]| {
-        let (_, json, _) =
-            Workspace::with(&[("record.zip", zip)]).verify(&["record.zip", "--json"]);
-        serde_json::from_str::<serde_json::Value>(&json).unwrap()["remarks"]["exposed_voters"]
-            .to_string()
-    };
-    assert_eq!(exposed(&scenario.build().zip()), r#"{"electronic":6,"paper":1}"#);
-    assert_eq!(
-        exposed(&Scenario::honest(&world).until(Until::Closed).build().zip()),
-        r#"{"electronic":null,"paper":1}"#
-    );
-
     // Before the count there are no totals, but the notes on participation are complete.
     let closed = Scenario::honest(&world).until(Until::Closed).build().audit().report.remarks;
-    assert_eq!((closed.unique_areas, closed.exposed.len(), closed.levels.len()), (6, 0, 2));
+    assert_eq!(closed.levels.len(), 2);
 }
 
 /// Article 25 of the national guidelines (指导规则): report both totals and state which one applies.
@@ -186,9 +152,5 @@ fn reports_a_separate_tally_when_non_voters_count_towards_the_majority() {
         (&remarks["made_by"], &remarks["second"]["silent"]["people"]),
         (&"authority".into(), &1.into())
     );
-    assert_eq!((&remarks["unique_areas"], &remarks["few_papers"]), (&6.into(), &true.into()));
-    assert_eq!(
-        (&remarks["levels"]["sms"]["people"], &remarks["exposed"][0]["chosen_by"]),
-        (&6.into(), &"one".into())
-    );
+    assert_eq!(remarks["levels"]["sms"]["people"], 6);
 }

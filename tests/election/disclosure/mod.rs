@@ -6,10 +6,8 @@ mod poll;
 mod vectors;
 
 use yepiao::election::log::leaf::{Entry, Leaf, Nonce, State};
-use yepiao::election::paper::QuestionTotals;
 use yepiao::election::weight::Weight;
 use yepiao_election::disclosure::{Disclosure, Doubt, Facts, ShortPeriod, Stands};
-use yepiao_election::exposure::count_exposed_by_recount;
 
 use crate::disclosure_samples::short_notice;
 use poll::{AGAINST, FAVOUR, Kind, Poll, Vote};
@@ -114,22 +112,6 @@ fn the_longest_facts_fit_into_a_log_entry() {
 
     let too_many = Facts { periods: vec![short_notice(); 1_000], ..Facts::default() };
     assert!(too_many.to_reasons().is_err());
-}
-
-#[test]
-fn a_recount_that_moves_one_paper_exposes_a_voter_with_a_unique_area() {
-    let areas = [80, 80, 80, 80, 95];
-    let valid = Weight { people: 5, area: 415 };
-    let count = |people: u64, area: u64| {
-        let favour = Weight { people, area };
-        let options = vec![favour, valid.less(favour)];
-        [QuestionTotals { options, valid, blank: Weight::ZERO, invalid: Weight::ZERO }]
-    };
-
-    let before = count(2, 160);
-    assert_eq!(count_exposed_by_recount(&areas, &before, &before), 0);
-    assert_eq!(count_exposed_by_recount(&areas, &before, &count(3, 240)), 0);
-    assert_eq!(count_exposed_by_recount(&areas, &before, &count(3, 255)), 1);
 }
 
 #[test]

@@ -303,12 +303,6 @@ fn a_run_off_decides_when_no_option_has_a_majority(server: &Server) {
     assert_eq!(certified["participation"]["assisted"]["people"], 1);
 
     let round_one = &desk.open.poll;
-    // Each paper ballot is the only one for its option, so the totals expose all three.
-    assert_eq!(
-        round_one.chair.get(&format!("{}/secrecy", round_one.path)).ok(200)["paper"]["exposed"],
-        3
-    );
-
     create_run_off(round_one).problem(409, "not_published");
     assert!(!is_run_off_offered(round_one));
     desk.open.step("publish-result").ok(200);

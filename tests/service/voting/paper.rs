@@ -352,8 +352,6 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     desk.does(0, "tally", &tally(pile, &two, &all)).problem(409, "tally_given");
     desk.tellers[1].get(&desk.path("totals")).problem(409, "papers_not_agreed");
     assert!(!desk.tellers[1].get(&desk.path("")).text.contains(&two["area"].to_string()));
-    let secrecy = || desk.tellers[1].get(&format!("{}/secrecy", desk.open.poll.path)).ok(200);
-    assert_eq!(secrecy()["paper"], json!({ "voters": 3, "few": true }));
     desk.takes(&late, "sound").problem(409, "papers_counted");
 
     // The second teller miscounts. Both see which fields differ, without the values, and recount.
@@ -372,15 +370,6 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     assert_eq!((&agreed["round"], &agreed["agreed"]), (&json!(2), &json!(true)));
     desk.does(1, "tally", &tally(pile, &two, &all)).problem(409, "papers_counted");
     let totals = desk.tellers[1].get(&desk.path("totals")).ok(200);
-
-    // Before sealing the tally, the tellers are warned about which choices it exposes.
-    let none = json!({ "voters": 0, "few": false });
-    let few = json!({ "voters": 5, "few": true });
-    let paper = json!({ "voters": 3, "few": true, "exposed": 3 });
-    assert_eq!(
-        secrecy(),
-        json!({ "entitled": few, "unique_areas": 5, "electronic": none, "paper": paper })
-    );
 
     // The totals can be printed for signing.
     let sheet = desk.tellers[1].get(&desk.path("sheet"));
@@ -502,11 +491,6 @@ fn check_no_leaks(server: Server) {
     for teller in [0, 1] {
         desk.does(teller, "tally", &tally).ok(200);
     }
-    assert_eq!(
-        desk.state()["shows_choices"],
-        true,
-        "one paper shows a choice, and whoever counts is warned"
-    );
 
     let audit = desk.open.poll.read_audit().text;
     let metrics = server.get("/metrics").text;

@@ -6,7 +6,7 @@ use calamine::{Data, Reader as _, Xlsx};
 
 use crate::builders::papers::{tally, weight};
 use crate::builders::rolls::number;
-use crate::builders::{Desk, later, notices, roll};
+use crate::builders::{Desk, later, notices};
 use crate::prelude::*;
 use crate::support::pictures::PAPER;
 
@@ -167,16 +167,6 @@ fn the_scope_is_validated_on_entry_and_locked_when_the_roll_is_published(server:
         column(&get_public(server, &poll, "roll").ok(200)["voters"]["items"], "area_centi_m2"),
         json!([9_040, 8_000])
     );
-}
-
-fn fewer_than_thirty_voters_get_a_warning_before_anything_is_published(server: &Server) {
-    // Building 1 has 30 owners and building 2 has 29.
-    let poll = draft(server, &roll(59), &content(&json!([{ "building": "1" }]), &roof()));
-    let is_warned = || get(&poll, "road").text.contains("few_voters");
-    assert!(!is_warned());
-    update(&poll, &content(&json!([{ "building": "2" }]), &roof())).ok(200);
-    assert!(is_warned());
-    assert_contains_all(&get(&poll, "road").text, &["只有 29 位业主"]);
 }
 
 fn a_scoped_roll_is_recomputed_after_corrections(server: &Server) {
@@ -543,7 +533,6 @@ fn a_single_building_can_approve_and_pay_for_a_roof_repair(server: &Server) {
 
 stories!(
     the_scope_is_validated_on_entry_and_locked_when_the_roll_is_published,
-    fewer_than_thirty_voters_get_a_warning_before_anything_is_published,
     a_scoped_roll_is_recomputed_after_corrections,
     a_new_roll_blocks_the_announcement_only_if_it_differs_within_the_scope,
     the_cost_of_each_bid_is_split_across_all_flats_unless_shares_were_agreed,

@@ -47,7 +47,7 @@ impl From<Stage> for PlanStage {
 pub struct StepWarning {
     /// `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
     /// `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
-    /// `namesakes_unanswered`, `few_voters`, `long_holiday`, `holidays_missing`,
+    /// `namesakes_unanswered`, `long_holiday`, `holidays_missing`,
     /// `unsupported_place`, `committee_size`, `platform_not_counted`, `choices_to_post`,
     /// `partial_result`, `rules_not_adopted`,
     /// `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,

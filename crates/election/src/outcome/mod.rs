@@ -44,6 +44,6 @@ pub(crate) use sentence::{
 };
 pub use sentence::{qualified_participation_sentence, unseated_candidate_sentence};
 pub(crate) use stable::Uncertainty;
-pub use turnout::{OutcomeFault, Readings, Turnout, few_paper_ballots_show_choices};
+pub use turnout::{OutcomeFault, Readings, Turnout};
 
 pub use super::language::Language;

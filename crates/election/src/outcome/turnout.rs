@@ -114,12 +114,3 @@ pub enum OutcomeFault {
     #[error("the number of seats is zero or below the minimum committee size")]
     Seats,
 }
-
-/// The threshold that released reports use.
-const FEW_PAPERS: u64 = 10;
-
-/// Whether one to nine people voted on paper. The totals can also reveal choices in larger groups,
-/// up to about 200 voters (protocol.md Part I section 16).
-pub fn few_paper_ballots_show_choices(paper_voters: u64) -> bool {
-    (1..FEW_PAPERS).contains(&paper_voters)
-}

@@ -12,6 +12,8 @@
 
 pub mod check;
 mod sheet;
+#[cfg(any(feature = "service", test))]
+pub mod subsets;
 mod tally;
 #[cfg(test)]
 mod tests;

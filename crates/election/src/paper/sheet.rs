@@ -6,7 +6,6 @@ use yepiao_crypto::hash::Digest;
 
 use crate::json::JsonFault;
 use crate::jws::{self, JwsFault, Purpose};
-use crate::outcome::few_paper_ballots_show_choices;
 use crate::weight::Weight;
 
 /// The payload of `paper.json`, a compact JWS signed with the opening's `paper` key.
@@ -106,10 +105,5 @@ impl Sheet {
     /// Reads the bytes of `paper.json`, signed by `key`. [`super::check`] checks its totals.
     pub fn open(bytes: &[u8], key: &VerifyingKey) -> Result<Self, JwsFault> {
         jws::open(Purpose::Paper, key, bytes)
-    }
-
-    /// Whether one to nine people voted on paper. Totals can reveal choices in larger groups too.
-    pub fn shows_choices(&self) -> bool {
-        few_paper_ballots_show_choices(self.serials.valid)
     }
 }

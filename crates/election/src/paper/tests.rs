@@ -125,14 +125,12 @@ fn a_sheet_is_signed_and_read_back() {
         Sheet::open(&bytes, &other.verifying_key()),
         Err(JwsFault::Header { member: "kid" })
     );
-    assert!(sheet().shows_choices());
 }
 
 #[test]
 fn empty_sheet_is_valid_only_if_nobody_voted_on_paper() {
     let empty = Sheet::empty(election().phi(), [3, 3]);
     assert_eq!(find_faults(&empty, &[]), []);
-    assert!(!empty.shows_choices());
 
     // An empty sheet is rejected if someone did vote on paper.
     let all = |question| PaperFault::NotAll { question };

@@ -66,9 +66,7 @@ pub use reader::{File, NotARecord, Record, Stream};
 pub use readme::VERSION_2_NOTES;
 pub use readme::revised_readmes;
 pub use readme::{README_EN, README_ZH};
-pub use remarks::{
-    ChosenBy, ExposedChoice, Remarks, RulesSummary, SecondTally, TallyPart, VoteWindow,
-};
+pub use remarks::{Remarks, RulesSummary, SecondTally, VoteWindow};
 pub use report::{LogCounts, RecordCheckResult, RecordFinding, RecordReport, RecordStage};
 pub use room::{MAX_VOTERS, NoRoom, has_room};
 pub use supplement::Supplement;

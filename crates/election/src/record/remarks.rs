@@ -1,21 +1,16 @@
-//! Notes shown with a valid result. They cover ballot secrecy, how voters were identified, and any
+//! Notes shown with a valid result. They cover the rules, how voters were identified, and any
 //! second tally.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use yepiao_crypto::group::Encoding;
 
-use crate::certificate::{
-    CountedItem, Decision, DecisionItem, OptionTotals, SecondTallyItem, TurnoutByChannel,
-    follow_majorities,
-};
+use crate::certificate::{CountedItem, Decision, SecondTallyItem, follow_majorities};
 use crate::channels::line::Line;
 use crate::channels::turnout::Participation;
 use crate::credential::CredentialList;
-use crate::exposure::count_unique;
 use crate::log::opening::Opening;
 use crate::log::replay::History;
-use crate::outcome::{Turnout, few_paper_ballots_show_choices};
 use crate::roll;
 use crate::rules::{Identification, NonResponse, Rules, Window};
 use crate::strike::Strike;
@@ -34,17 +29,8 @@ pub struct Remarks {
     /// Cosigners listed in the opening who did not sign the checkpoint. Missing signatures can
     /// indicate a forked log.
     pub uncosigned: Vec<String>,
-    /// The number of voters whose area is unique. Their weight links their credential to their
-    /// home, so the log reveals whether and when they voted (protocol.md Part I, 16).
-    pub unique_areas: u64,
-    /// Whether one to nine people voted on paper. Totals can reveal choices in larger groups too
-    /// (protocol.md Part I, 16).
-    pub few_papers: bool,
     /// Participation by ID method.
     pub levels: BTreeMap<Identification, Weight>,
-    /// Answers chosen by exactly one, all but one, or all of a channel's voters. Other totals can
-    /// reveal choices too.
-    pub exposed: Vec<ExposedChoice>,
     /// The second tally, if the rule set counts non-voters with the majority.
     pub second: Option<SecondTally>,
 }
@@ -72,42 +58,6 @@ pub struct VoteWindow {
     pub days: Window,
     /// Whether the planned duration was within that range.
     pub kept: bool,
-}
-
-/// A voting channel whose totals are published separately.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TallyPart {
-    /// Electronic ballots, including assisted ones.
-    Electronic,
-    /// Paper.
-    Paper,
-}
-
-/// Who chose an answer.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ChosenBy {
-    /// Exactly one voter in the channel.
-    One,
-    /// All but one of the channel's voters.
-    AllButOne,
-    /// All of the channel's voters.
-    All,
-}
-
-/// An answer whose total reveals how one voter chose, or all of them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ExposedChoice {
-    /// Position of the item, from 0.
-    pub item: usize,
-    /// The answer's index in the item's totals, or `None` for blank ballots.
-    pub answer: Option<usize>,
-    /// The channel whose totals reveal the choice.
-    pub apart: TallyPart,
-    /// How many voters chose the answer.
-    pub chosen_by: ChosenBy,
-    /// The number of voters in this channel with the same area as the exposed voter. A value of 1
-    /// identifies a home. It is 0 if the vote was unanimous.
-    pub among: u64,
 }
 
 /// The second tally. A non-voter counts in it only with proof of delivery and a warning. Records
@@ -138,7 +88,6 @@ pub(super) struct RecordFacts<'a> {
 
 impl Remarks {
     pub(super) fn of(facts: &RecordFacts<'_>) -> Self {
-        let papers = u64::try_from(facts.history.papers.len()).unwrap_or(u64::MAX);
         let Rules { id, name, .. } = facts.rules;
         Self {
             rules: Some(RulesSummary {
@@ -149,10 +98,7 @@ impl Remarks {
             parking: facts.roll.filter(|totals| totals.with_parking != totals.without_parking),
             window: window(facts),
             uncosigned: uncosigned(facts),
-            unique_areas: count_unique(facts.areas.entries().iter().map(|entry| entry.weight)),
-            few_papers: few_paper_ballots_show_choices(papers),
             levels: levels(facts),
-            exposed: facts.outcome.map_or_else(Vec::new, |outcome| exposed(facts, &outcome.items)),
             second: second(facts),
         }
     }
@@ -176,15 +122,6 @@ fn uncosigned(facts: &RecordFacts<'_>) -> Vec<String> {
         .flat_map(|opening| &opening.cosigners)
         .map(|cosigner| &cosigner.name);
     named.filter(|name| !facts.cosigned.contains(name)).cloned().collect()
-}
-
-fn counts(numbers: impl Iterator<Item = u64>) -> HashMap<u64, u64> {
-    let mut counts: HashMap<u64, u64> = HashMap::new();
-    for number in numbers {
-        let count = counts.entry(number).or_default();
-        *count = count.saturating_add(1);
-    }
-    counts
 }
 
 fn levels(facts: &RecordFacts<'_>) -> BTreeMap<Identification, Weight> {
@@ -221,82 +158,6 @@ fn area(facts: &RecordFacts<'_>, credential: &Encoding) -> Option<u64> {
     Some(facts.areas.find(credential)?.1.weight)
 }
 
-fn exposed(facts: &RecordFacts<'_>, items: &[DecisionItem]) -> Vec<ExposedChoice> {
-    let areas = |credentials: Vec<Encoding>| {
-        counts(credentials.iter().filter_map(|credential| area(facts, credential)))
-    };
-    let groups = [
-        (
-            TallyPart::Electronic,
-            areas(facts.history.counting().map(|ballot| ballot.credential).collect()),
-        ),
-        (
-            TallyPart::Paper,
-            areas(facts.history.papers.iter().map(|paper| paper.credential).collect()),
-        ),
-    ];
-
-    let mut exposed = Vec::new();
-    for (at, item) in items.iter().enumerate() {
-        let turnout = item.turnout();
-        let options = item.options();
-        for (apart, areas) in &groups {
-            for (answer, votes) in answers(*apart, turnout, options) {
-                let found = chosen_by(votes, all(*apart, turnout), areas);
-                exposed.extend(found.map(|(chosen_by, among)| ExposedChoice {
-                    item: at,
-                    answer,
-                    apart: *apart,
-                    chosen_by,
-                    among,
-                }));
-            }
-        }
-    }
-    exposed
-}
-
-/// An item's turnout in one channel.
-fn channel_turnout(apart: TallyPart, turnout: TurnoutByChannel) -> Turnout {
-    match apart {
-        TallyPart::Electronic => turnout.electronic,
-        TallyPart::Paper => turnout.paper,
-    }
-}
-
-fn all(apart: TallyPart, turnout: TurnoutByChannel) -> Weight {
-    let Turnout { valid, blank, invalid, .. } = channel_turnout(apart, turnout);
-    Weight::sum([valid, blank, invalid]).unwrap_or_default()
-}
-
-/// Lists the votes for each answer, followed by the blank ballots.
-fn answers(
-    apart: TallyPart,
-    turnout: TurnoutByChannel,
-    options: &[OptionTotals],
-) -> Vec<(Option<usize>, Weight)> {
-    let votes = |option: &OptionTotals| match apart {
-        TallyPart::Electronic => option.electronic,
-        TallyPart::Paper => option.paper,
-    };
-    let chosen = options.iter().enumerate().map(|(at, option)| (Some(at), votes(option)));
-    chosen.chain([(None, channel_turnout(apart, turnout).blank)]).collect()
-}
-
-/// Checks whether `votes` out of `all` reveals a choice. If so, also returns how many voters have
-/// the same area as the exposed voter.
-fn chosen_by(votes: Weight, all: Weight, areas: &HashMap<u64, u64>) -> Option<(ChosenBy, u64)> {
-    let voters_with_area = |area: u64| areas.get(&area).copied().unwrap_or_default();
-    let rest = all.less(votes);
-    match (votes.people, rest.people) {
-        (0, _) => None,
-        (1, _) => Some((ChosenBy::One, voters_with_area(votes.area))),
-        (_, 0) => Some((ChosenBy::All, 0)),
-        (_, 1) => Some((ChosenBy::AllButOne, voters_with_area(rest.area))),
-        _ => None,
-    }
-}
-
 fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {
     if facts.rules.non_response.value != NonResponse::FollowsMajority {
         return None;
@@ -309,32 +170,4 @@ fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {
     let items =
         follow_majorities(facts.items, &outcome.items, facts.strikes, silent, blank).ok()?;
     Some(SecondTally { silent, items })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// There are five voters, two of whom have the same area.
-    #[test]
-    fn total_reveals_a_choice_when_one_voter_or_all_but_one_chose_it() {
-        let areas = counts([10, 10, 30, 40, 50].into_iter());
-        let w = |people, area| Weight { people, area };
-        let all = w(5, 140);
-        for (votes, expected) in [
-            (w(0, 0), None),
-            (w(1, 30), Some((ChosenBy::One, 1))),
-            (w(1, 10), Some((ChosenBy::One, 2))),
-            (w(2, 40), None),
-            (w(3, 90), None),
-            (w(4, 100), Some((ChosenBy::AllButOne, 1))),
-            (w(4, 130), Some((ChosenBy::AllButOne, 2))),
-            (all, Some((ChosenBy::All, 0))),
-        ] {
-            assert_eq!(chosen_by(votes, all, &areas), expected, "{votes:?}");
-        }
-        // With only one or two voters, a single vote is still reported as `One`.
-        assert_eq!(chosen_by(w(1, 30), w(2, 40), &areas), Some((ChosenBy::One, 1)));
-        assert_eq!(chosen_by(w(1, 30), w(1, 30), &areas), Some((ChosenBy::One, 1)));
-    }
 }

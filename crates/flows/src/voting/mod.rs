@@ -33,7 +33,6 @@ pub mod repeat;
 pub mod restart;
 pub mod review;
 pub mod rulings;
-pub mod secrecy;
 pub mod shares;
 pub mod team;
 pub mod ties;

@@ -24,9 +24,7 @@ use crate::voting::doors::register;
 use crate::voting::holiday_review::find_holiday_concerns;
 use crate::voting::notices::{self, PostingStatus, RequiredNotice};
 use crate::voting::place_review::find_place_concerns;
-use crate::voting::polls::{
-    Meeting, Poll, count_few_voters, find_effective_version, local_day, read_history,
-};
+use crate::voting::polls::{Meeting, Poll, find_effective_version, local_day, read_history};
 use crate::voting::{documents, nominations, opening, rulings};
 use crate::{Context, Result};
 
@@ -91,7 +89,6 @@ pub fn review(
         concerns.extend(find_officer_concern(ctx, poll)?);
     }
 
-    concerns.extend(find_scope_concern(ctx, poll)?);
     concerns.extend(find_namesake_concern(ctx, poll)?);
     concerns.extend(find_place_concerns(ctx, poll)?);
     concerns.extend(find_trustee_concerns(ctx, poll)?);
@@ -134,22 +131,6 @@ fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Co
         Concern { finding: Finding::Undelivered(count), step: None, due, is_overdue: false }
     };
     Ok((count > 0).then_some(concern))
-}
-
-/// Warns before the roll is published, and again before the announcement, if the scope is too small
-/// to keep choices secret.
-fn find_scope_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    if poll.phase() >= Phase::Announced || poll.has_signed_ballots() {
-        return Ok(None);
-    }
-
-    let to_concern = |count| Concern {
-        finding: Finding::FewVoters(count),
-        step: None,
-        due: None,
-        is_overdue: false,
-    };
-    Ok(count_few_voters(ctx, poll)?.map(to_concern))
 }
 
 /// Warns if namesakes have appeared on the published roll, because they will stop the announcement.

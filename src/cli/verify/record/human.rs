@@ -358,10 +358,7 @@ impl RecordPage<'_> {
             text.push_str(&remarks::second(second, self.lang));
         }
 
-        let exposure = remarks::describe_exposure(record, self.lang);
-        let mut description: String =
-            exposure.iter().map(|line| wrap_hanging("  · ", line)).collect();
-        description.push_str(&remarks::remarks(record, self.lang));
+        let description = remarks::remarks(record, self.lang);
         if !description.is_empty() {
             text.push_str(&self.heading("其他说明", "Notes"));
             text.push_str(&description);

@@ -62,16 +62,10 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
   remarks       {rules: null or {id, name, assumed: [key]}, parking: null or
                 {parking_counts, with_parking, without_parking}, window: null
                 or {from, until, min_days, max_days, kept}, uncosigned,
-                made_by: "authority" | "service" or null, unique_areas,
-                few_papers, levels: {sms, witness, official, digits: {people,
-                area}}, exposed: [{item, answer, apart: "electronic" |
-                "paper", chosen_by: "one" | "all_but_one" | "all", among}],
-                exposed_voters: {electronic, paper}, second: null or {silent,
-                items: [{title, sentences}]}}; item and answer count from 0,
-                answer null: blank; few_papers: 1 to 9; exposed_voters: at
-                least this many have a deducible choice, null without
-                totals or if the record is invalid; second: with all who did
-                not vote, not the result; levels includes paper voters
+                made_by: "authority" | "service" or null, levels: {sms,
+                witness, official, digits: {people, area}}, second: null or
+                {silent, items: [{title, sentences}]}}; second: with all who
+                did not vote, not the result; levels includes paper voters
   statement     what the trustees sign, or null
   checks        [{check, status, examined, failures, findings: [{file,
                 message}]}], always all 20 in this order: container files

@@ -17,7 +17,6 @@ pub(in crate::cli) use ballots::describe_losses;
 pub(super) use json::DESCRIPTION;
 pub(in crate::cli) use kept::{OTHER_POLL, names_other_poll};
 pub(in crate::cli) use later::{address, entries};
-pub(in crate::cli) use remarks::describe_exposure;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::Disclosure;
 use yepiao_election::evidence::kept::decode_link;

@@ -1,25 +1,19 @@
 //! The notes in the text report, which give context for the result.
 
-use yepiao_election::certificate::Decision;
-use yepiao_election::exposure::{SAFE_VOTERS, is_small};
 use yepiao_election::language::Language;
 use yepiao_election::log::opening::Maker;
-use yepiao_election::record::{
-    AuditedRecord, ChosenBy, ExposedChoice, RecordReport, SecondTally, TallyPart,
-};
+use yepiao_election::record::{AuditedRecord, RecordReport, SecondTally};
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::{SquareMetres, Weight};
 
 use crate::cli::terminal::{printable, wrap_hanging};
 use crate::cli::verify::human::TEXT;
 
-/// The maximum number of exposed choices listed. The JSON report has all of them.
-const MAX_LISTED: usize = 20;
-
 /// Renders all notes as a bulleted list, which may be empty.
 pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
     let report = &record.report;
     let mut notes = Vec::new();
+    notes.extend(describe_secrecy(record, lang).map(str::to_owned));
     notes.extend(describe_parking(report, lang));
     notes.extend(describe_assumed_rules(report, lang));
     notes.extend(
@@ -28,22 +22,6 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
         }),
     );
     notes.extend(levels(record, lang));
-    notes.extend(describe_unique_areas(report, lang));
-
-    if let Some(outcome) = record.decision.as_ref().filter(|_| !record.has_signed_ballots()) {
-        let exposed = &report.remarks.exposed;
-        notes.extend(
-            exposed
-                .iter()
-                .take(MAX_LISTED)
-                .map(|exposed| describe_exposed_choice(exposed, outcome, lang)),
-        );
-        let more = exposed.len().saturating_sub(MAX_LISTED);
-        notes.extend((more > 0).then(|| match lang {
-            Language::Chinese => format!("还有 {more} 处这样的合计，用 --json 看全部"),
-            Language::English => format!("and {more} more such totals; --json lists all of them"),
-        }));
-    }
     notes.iter().map(|line| wrap_hanging("  · ", line)).collect()
 }
 
@@ -198,135 +176,25 @@ pub(super) const fn level_name(level: Identification, lang: Language) -> &'stati
     }
 }
 
-fn describe_unique_areas(report: &RecordReport, lang: Language) -> Option<String> {
-    let entitled = report.participation?.entitled.people;
-    let unique = report.remarks.unique_areas;
-    if unique == 0 {
-        return None;
-    }
-
-    let percent = unique.saturating_mul(100).checked_div(entitled)?;
-    Some(match lang {
-        Language::Chinese => {
-            format!(
-                "{entitled} 位业主中有 {unique} 位（{percent}%）的面积与别人都不同：从公开记录看得出他们投没投、什么时候投的。"
-            )
-        }
-        Language::English => {
-            format!(
-                "{unique} of {entitled} owners ({percent}%) have a unique floor area, so the log \
-                 shows whether and when they voted."
-            )
-        }
-    })
-}
-
-/// Explains which choices the totals may reveal, as a list of paragraphs.
-pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) -> Vec<String> {
-    if record.has_signed_ballots() {
-        return Vec::new();
-    }
-
-    let always = lang.pick(
+/// States what the record's totals may reveal about a secret ballot.
+fn describe_secrecy(record: &AuditedRecord, lang: Language) -> Option<&'static str> {
+    (!record.has_signed_ballots()).then_some(lang.pick(
         "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
         "Individual ballots are not published, but totals by area can reveal a household's \
          choice, especially if few voters chose the same option or used the same method (paper \
          or phone).",
-    );
-    describe_channels(record, lang).into_iter().chain([always.to_owned()]).collect()
+    ))
 }
 
-/// The notes on assumed rules and ballot secrecy, shortened for the one-page report.
-pub(super) fn list_printed_notes(record: &AuditedRecord, lang: Language) -> Vec<String> {
+/// The note on assumed rules, shortened for the one-page report.
+pub(super) fn count_assumed_rules(record: &AuditedRecord, lang: Language) -> Option<String> {
     let count = record.report.remarks.rules.as_ref().map_or(0, |rules| rules.assumed.len());
-    let assumptions = (count > 0).then(|| {
+    (count > 0).then(|| {
         lang.select([
             format!("规则里有 {count} 项没有法律出处，是假定的。"),
             format!("Rule settings with no legal source: {count}."),
         ])
-    });
-    assumptions.into_iter().chain(describe_channels(record, lang)).collect()
-}
-
-/// Describes each voting channel whose totals may reveal choices.
-fn describe_channels(record: &AuditedRecord, lang: Language) -> Vec<String> {
-    if record.has_signed_ballots() {
-        return Vec::new();
-    }
-
-    let exposed = record.totals.count_exposed();
-    let log = record.report.log;
-    let channels = [
-        (lang.pick("用手机", "by phone"), log.counting, exposed.electronic),
-        (lang.pick("用纸质选票", "on paper"), log.papers, exposed.paper),
-    ];
-    let describe_channel = |(method, voters, exposed): (&str, u64, Option<u64>)| match (
-        exposed, lang,
-    ) {
-        (Some(count @ 1..), Language::Chinese) => Some(format!(
-            "{method}投票的 {voters} 人中，至少 {count} 人的某项选择可以从合计推算出来。"
-        )),
-        (Some(count @ 1..), Language::English) => Some(format!(
-            "For at least {count} of the {voters} who voted {method}, at least one choice could be deduced from the totals."
-        )),
-        _ if !is_small(voters) => None,
-        (_, Language::Chinese) => Some(format!(
-            "{method}投票的只有 {voters} 人，不到 {SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。"
-        )),
-        (_, Language::English) => Some(format!(
-            "Only {voters} voted {method}, fewer than {SAFE_VOTERS}: the totals may show some of their choices."
-        )),
-    };
-
-    channels.into_iter().filter_map(describe_channel).collect()
-}
-
-fn describe_exposed_choice(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String {
-    let number = exposed.item.saturating_add(1);
-    let name = |at: usize| {
-        let item = outcome.items.get(exposed.item)?;
-        Some(super::human::answer(item, &item.options().get(at)?.name, lang))
-    };
-    let answer = exposed
-        .answer
-        .map_or_else(|| lang.pick("空白", "blank").to_owned(), |at| name(at).unwrap_or_default());
-    let apart = match exposed.apart {
-        TallyPart::Electronic => lang.pick("网上", "electronic"),
-        TallyPart::Paper => lang.pick("纸质", "paper"),
-    };
-    let answer = printable(&answer, TEXT);
-
-    let what = match (lang, exposed.chosen_by) {
-        (Language::Chinese, ChosenBy::One) => {
-            format!("第 {number} 项“{answer}”，{apart}只有 1 人选")
-        }
-        (Language::Chinese, ChosenBy::AllButOne) => {
-            format!("第 {number} 项“{answer}”，{apart}只有 1 人没有选")
-        }
-        (Language::Chinese, ChosenBy::All) => {
-            format!("第 {number} 项“{answer}”，{apart}人人都选：各人的选择就都知道了")
-        }
-        (Language::English, ChosenBy::One) => {
-            format!("Item {number}, {answer}: chosen by 1 ({apart})")
-        }
-        (Language::English, ChosenBy::AllButOne) => {
-            format!("Item {number}, {answer}: chosen by all but 1 ({apart})")
-        }
-        (Language::English, ChosenBy::All) => {
-            format!(
-                "Item {number}, {answer}: chosen by everybody ({apart}), so each choice is known"
-            )
-        }
-    };
-
-    let who = match (lang, exposed.chosen_by, exposed.among) {
-        (_, ChosenBy::All, _) => String::new(),
-        (Language::Chinese, _, 0 | 1) => "：由面积看得出是哪一户".to_owned(),
-        (Language::Chinese, _, among) => format!("：由面积看得出是 {among} 户中的一户"),
-        (Language::English, _, 0 | 1) => "; the area identifies the home".to_owned(),
-        (Language::English, _, among) => format!("; the area narrows it down to {among} homes"),
-    };
-    format!("{what}{who}{}", lang.pick("。", "."))
+    })
 }
 
 /// Explains why no second tally is shown. Counting every non-voter would suggest a verdict for

@@ -111,7 +111,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
 
     let mut printed_notes = select(|line| line.level == Level::Fact && !line.with_figures);
     printed_notes
-        .extend(valid_record.iter().flat_map(|one| remarks::list_printed_notes(one, lang)));
+        .extend(valid_record.and_then(|record| remarks::count_assumed_rules(record, lang)));
 
     let mut commands = checked.beside.list_commands();
     let later_url = checked.later_entries_url().filter(|_| checked.has_newer_checkpoint());

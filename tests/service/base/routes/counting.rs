@@ -114,13 +114,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 404,
     },
     RouteCase {
-        method: "GET",
-        path: "/api/v1/communities/{community}/polls/{poll}/secrecy",
-        who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
-        body: none,
-        status: 200,
-    },
-    RouteCase {
         method: "POST",
         path: "/api/v1/public/trustee/signature",
         who: Anybody,

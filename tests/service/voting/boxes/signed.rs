@@ -169,7 +169,6 @@ fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {
     }
 
     team.finish(3, &["本次是记名投票", "有 1 张选票没有计入，因为已经破损"]);
-    assert_eq!(team.get("papers").get("shows_choices"), Some(&json!(false)));
 
     let chair = team.person(Who::Chair);
     for name in ["boxes", "minutes", "details", "summary", "whereabouts", "checklist"] {

@@ -198,12 +198,6 @@ fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Serve
     let record = unzip(files["record.zip"].clone());
     assert!(String::from_utf8_lossy(&record["README.zh.txt"]).contains("可能推算出个别住户的选择"));
 
-    // There is only one electronic ballot, so that channel's total exposes it.
-    assert_eq!(
-        chair.get(&desk.poll_path("secrecy")).ok(200)["electronic"],
-        json!({ "voters": 1, "few": true, "exposed": 1 })
-    );
-
     chair
         .request("DELETE", &desk.poll_path(&format!("filing/dealings/{request_id}")))
         .send()

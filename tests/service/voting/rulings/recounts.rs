@@ -35,8 +35,6 @@ fn an_admitted_miscount_is_recounted_and_both_tallies_stay_readable(server: &Ser
     assert!(!open.has_own_task(second, "recount_papers"));
     open.enter_totals(second, &right).problem(409, "new_counter_needed");
     assert_eq!(open.enter_totals(chair, &right).ok(200)["recount"], true);
-    let totals = chair.get(&format!("{}/papers/totals", open.poll.path)).ok(200);
-    assert_eq!(totals["difference_shows_choices"], true);
     open.seal_sheet([first, chair]);
 
     let corrected = open.corrected_result();
@@ -131,12 +129,13 @@ fn an_unfinished_recount_does_not_replace_the_first_count(server: &Server) {
     let open = &desk.open;
     let chair = &open.poll.chair;
     let read = |rest: &str| chair.get(&format!("{}/{rest}", open.poll.path));
-    let secrecy = read("secrecy").ok(200);
+    let certified = || server.get(&open.path("result")).ok(200)["certified"].clone();
+    let first_count = certified();
 
     open.rule(desk.tellers.each_ref(), &recount());
     for counter in [chair, &desk.tellers[0]] {
         open.enter_totals(counter, &right).ok(200);
-        assert_eq!(read("secrecy").ok(200), secrecy);
+        assert_eq!(certified(), first_count);
     }
 
     let minutes = read("sheets/minutes").text;

@@ -4,7 +4,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{Access, CommunityPath, PendingAnswer, Router, StaffCall, add_routes};
-use yepiao_assembly::scope::FEW_VOTERS;
 use yepiao_flows::Permission;
 use yepiao_flows::owners::rolls::stairs::{self, Stair};
 
@@ -29,9 +28,6 @@ struct RollStair {
 #[derive(Serialize, ToSchema)]
 struct RollStairs {
     items: Vec<RollStair>,
-    /// A poll with fewer voters than this gets a warning, because its totals can reveal individual
-    /// choices.
-    few_voters: u64,
 }
 
 /// List the stairwells of the newest version of the roll, with their voters and area.
@@ -56,6 +52,6 @@ fn list_stairs(call: StaffCall) -> PendingAnswer {
             voters: voters.into_iter().collect(),
         };
         let items = stairs::list(ctx, access)?.into_iter().map(to_view).collect();
-        reply::json(200, &RollStairs { items, few_voters: FEW_VOTERS })
+        reply::json(200, &RollStairs { items })
     })
 }

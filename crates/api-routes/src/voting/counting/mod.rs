@@ -1,13 +1,12 @@
 //! Routes for the count: progress, trustees' submissions, and the files that prove the result. All
-//! are public, except those that need a trustee's link and the secrecy statistics for staff. The
-//! record is public only for a limited period.
+//! are public, except those that need a trustee's link. The record is public only for a limited
+//! period.
 
 mod files;
 mod keys;
 mod participants;
 mod progress;
 mod result;
-mod secrecy;
 mod time_stamps;
 mod trustee;
 
@@ -36,7 +35,6 @@ pub(crate) fn routes(router: &mut Router) {
     result::routes(router);
     keys::routes(router);
     participants::routes(router);
-    secrecy::routes(router);
     time_stamps::routes(router);
     trustee::routes(router);
 }

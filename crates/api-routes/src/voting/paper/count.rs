@@ -21,7 +21,7 @@ use yepiao_election::weight::Weight;
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
-use yepiao_flows::voting::paper::{CountMethod, CountStep, counters, drafts, recount};
+use yepiao_flows::voting::paper::{CountMethod, CountStep, counters, drafts};
 use yepiao_flows::voting::{paper, polls};
 use yepiao_store::Timestamp;
 
@@ -80,8 +80,6 @@ struct Papers {
     set_aside: Vec<String>,
     /// The restarts of the count, oldest first.
     begun_anew: Vec<PaperRestart>,
-    /// Whether so few people voted on paper that the totals may reveal a choice.
-    shows_choices: bool,
 }
 
 /// A colleague who may count. Once one of them has entered totals, the others are not listed.
@@ -140,7 +138,6 @@ impl From<paper::PaperProgress> for Papers {
             agreed: state.agreed,
             scan: state.scan,
             sealed_at: state.sealed_at.map(to_rfc3339),
-            shows_choices: state.may_reveal_choices,
         }
     }
 }
@@ -274,8 +271,6 @@ struct PaperTotals {
     balance: PaperBalance,
     tellers: Vec<PaperTeller>,
     questions: Vec<PaperQuestionTotals>,
-    /// Whether comparing a recount's totals with the first sheet would reveal somebody's vote.
-    difference_shows_choices: bool,
 }
 
 /// Identifies the scan of the tally sheet by its digest.
@@ -522,7 +517,6 @@ fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 
         let totals = paper::totals(ctx, &poll)?;
         let view = PaperTotals {
-            difference_shows_choices: recount::reveals_choices(ctx, &poll, &totals.questions)?,
             balance: totals.serials.into(),
             tellers: totals.tellers.into_iter().map(PaperTeller::from).collect(),
             questions: totals.questions.into_iter().map(PaperQuestionTotals::from).collect(),

@@ -199,10 +199,9 @@ fn only_special_subjects_require_a_three_quarters_majority() {
 }
 
 #[test]
-fn warns_about_too_many_candidates_and_few_paper_ballots() {
+fn warns_about_too_many_candidates() {
     assert!(choose_up_to_is_unreachable(54, 8) && choose_up_to_is_unreachable(10, 5));
     assert!(!choose_up_to_is_unreachable(9, 5) && !choose_up_to_is_unreachable(15, 8));
-    assert_eq!([0, 1, 9, 10].map(few_paper_ballots_show_choices), [false, true, true, false]);
 }
 
 /// An upper limit that exceeds the floor area of a whole city.

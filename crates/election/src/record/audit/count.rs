@@ -4,14 +4,11 @@
 use std::collections::BTreeSet;
 use std::io::{Read, Seek};
 
-use yepiao_crypto::group::Encoding;
-
 use super::{Setup, Sides, Work};
 use crate::audit::{AuditedArchive, Totals};
 use crate::certificate::{CertificateFault, Decision, Sources};
 use crate::channels::turnout::Participation;
 use crate::count::Count;
-use crate::exposure::{ByChannel, ChannelTotals};
 use crate::log::closing::{Closing, Statement};
 use crate::log::replay::History;
 use crate::paper::Sheet;
@@ -144,28 +141,6 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
         Some(expected)
     }
-}
-
-/// Collects the available totals for each channel, along with its voters' areas.
-pub(super) fn channel_totals(
-    history: Option<&History>,
-    sides: &Sides,
-    sheet: Option<&Sheet>,
-) -> Option<ByChannel<ChannelTotals>> {
-    let history = history?;
-    let questions = &sides.people.facts.election.as_ref()?.parameters().questions;
-    let area_of =
-        |credential: &Encoding| Some(sides.area.facts.credentials.find(credential)?.1.weight);
-
-    let electronic = result(&sides.people).zip(result(&sides.area)).map(|(people, area)| {
-        let areas = history.counting().filter_map(|ballot| area_of(&ballot.credential)).collect();
-        ChannelTotals::from_ballots(areas, questions, &people, &area)
-    });
-    let paper = sheet.map(|sheet| {
-        let areas = history.papers.iter().filter_map(|paper| area_of(&paper.credential)).collect();
-        ChannelTotals::from_papers(areas, questions, &sheet.questions)
-    });
-    Some(ByChannel { electronic, paper })
 }
 
 /// The decrypted totals of one archive.

@@ -38,7 +38,6 @@ use crate::audit::{AuditedArchive, Progress, Stage, audit_pair};
 use crate::certificate::{CountedItem, Decision};
 use crate::disclosure::Facts;
 use crate::envelope::{EnvelopeNote, Note};
-use crate::exposure::{ByChannel, ChannelTotals};
 use crate::log::closing::{Closing, Statement};
 use crate::log::leaf::State;
 use crate::log::loss::{Loss, LostVotes};
@@ -81,8 +80,6 @@ pub struct AuditedRecord {
     pub losses: Vec<Loss>,
     /// The lost ballots whose receipts were handed in.
     pub lost_votes: Option<LostVotes>,
-    /// The totals of a valid record by channel, used to count how many choices they reveal.
-    pub totals: ByChannel<ChannelTotals>,
     /// The rulings that corrected the result.
     pub rulings: Vec<Ruling>,
     /// The last facts that the log states.
@@ -433,10 +430,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let correction = outcome.as_ref().and_then(|original| {
             self.check_rulings(&setup, history.as_ref(), &sides, paper.as_ref(), &strikes, original)
         });
-        let (outcome, paper) = match correction {
-            Some(correction) => (Some(correction.decision), Some(correction.sheet)),
-            None => (outcome, paper),
-        };
+        let outcome = correction.map(|correction| correction.decision).or(outcome);
         let cosigned = self.check_checkpoint(&setup, history.as_ref());
 
         let ballots_by_level = history
@@ -472,7 +466,6 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             RecordCheck::Outcome | RecordCheck::Certificate => stage >= RecordStage::Counted,
             _ => true,
         });
-        let totals = count::channel_totals(history.as_ref(), &sides, paper.as_ref());
 
         let Sides { people, area } = sides;
         let history = history.unwrap_or_default();
@@ -521,7 +514,6 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         };
 
         AuditedRecord {
-            totals: totals.filter(|_| report.is_valid()).unwrap_or(ByChannel::UNKNOWN),
             report,
             agenda: setup.package,
             decision: outcome,

@@ -16,7 +16,7 @@ use yepiao_store::voting::log as logs;
 
 use crate::base::fields;
 use crate::voting::polls::Poll;
-use crate::voting::{log, opening, secrecy};
+use crate::voting::{log, opening, paper};
 use crate::{Context, Faults, OptionExt, Result, ResultExt as _, write_error};
 
 /// Checks a note about the envelope that was just logged as `paper`.
@@ -41,7 +41,7 @@ pub(crate) fn sign_sheet(ctx: &mut Context<'_>, poll: &Poll, sheet: &Sheet) -> R
     let id = &poll.row.id;
     let election = opening::load_active_opening(ctx, poll)?.election;
     let closed_at = logs::by_poll(ctx.conn, id)?.and_then(|log| log.closed_at);
-    let areas = secrecy::read_areas(ctx, id)?.paper;
+    let areas = paper::read_voter_areas(ctx, id)?;
 
     let faults =
         content_faults(sheet, &election, closed_at.map(u64::try_from).transpose()?, &areas);

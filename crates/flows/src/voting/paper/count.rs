@@ -2,14 +2,17 @@
 //! totals differ, both must submit again. They are told which fields differ, but not the other
 //! teller's numbers. Superseded totals are erased, because their difference can reveal a ballot.
 
+use std::collections::HashSet;
+
 use serde::{Deserialize, Serialize};
-use yepiao_election::exposure::find_impossible;
 use yepiao_election::package::{AgendaItem, CommitteeVote};
 use yepiao_election::paper::check::{PaperFault, counted};
+use yepiao_election::paper::subsets::find_impossible;
 use yepiao_election::paper::{Pile, QuestionTotals, differences};
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::paper::{self, Count, CountMethod};
+use yepiao_store::voting::{log, voter};
 use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::audit::{self, Action};
@@ -19,7 +22,7 @@ use crate::voting::paper::counters::Counters;
 use crate::voting::paper::recount;
 use crate::voting::paper::state::{PaperProgress, count_papers_by_state, state};
 use crate::voting::polls::{self, LockedPoll, Poll};
-use crate::voting::{mandates, opening, secrecy};
+use crate::voting::{mandates, opening};
 use crate::{CommunityAccess, Context, Error, InvalidField, Refusal, Result};
 
 /// Maximum length of the reason for restarting a count, in characters.
@@ -234,8 +237,22 @@ pub fn list_areas(
     poll: &Poll,
 ) -> Result<Vec<u64>> {
     recount::check_counter(ctx, access, poll)?;
-    let mut areas = secrecy::read_areas(ctx, &poll.row.id)?.paper;
+    let mut areas = read_voter_areas(ctx, &poll.row.id)?;
     areas.sort_unstable();
+    Ok(areas)
+}
+
+/// The areas of the voters with a counted paper ballot, in 0.01 m².
+pub(crate) fn read_voter_areas(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<u64>> {
+    let on_paper: HashSet<String> =
+        log::paper_voter_credentials(ctx.conn, poll)?.into_iter().collect();
+
+    let mut areas = Vec::new();
+    for (credential, area) in voter::credentials_and_areas(ctx.conn, poll)? {
+        if credential.is_some_and(|credential| on_paper.contains(&credential)) {
+            areas.push(u64::try_from(area)?);
+        }
+    }
     Ok(areas)
 }
 
@@ -262,7 +279,7 @@ fn find_implausible_fields(
     poll: &Poll,
     questions: &[QuestionTotals],
 ) -> Result<Vec<InvalidField>> {
-    let areas = secrecy::read_areas(ctx, &poll.row.id)?.paper;
+    let areas = read_voter_areas(ctx, &poll.row.id)?;
     let opened = opening::load_active_opening(ctx, poll)?;
     let ballot_questions = &opened.election.parameters().questions;
     let mut faults = counted(questions, ballot_questions, &areas);

@@ -41,10 +41,10 @@ mod state;
 
 pub use addenda::find_box_acceptance;
 pub(crate) use addenda::list_addenda;
-pub(crate) use count::find_method;
 pub use count::{
     CountRestart, CountStep, Tally, find_own_step, list_areas, restart_count, submit_tally,
 };
+pub(crate) use count::{find_method, read_voter_areas};
 pub use form::{list_printable_papers, load_printed_agenda};
 pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, record_handover};
 pub use incidents::list_box_incidents;
@@ -52,8 +52,8 @@ pub(crate) use incidents::list_incidents;
 pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, count_own_outstanding, receive};
 pub(crate) use recount::has_counted_papers;
 pub(crate) use replacement::list_replacements;
+pub(crate) use sheet::load_logged_sheet;
 pub use sheet::{SheetData, find_earlier_scan, is_ready, save_scan, scan, seal, sheet, totals};
-pub(crate) use sheet::{load_logged_sheet, load_totals_in_force};
 pub use state::{
     PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state,
 };

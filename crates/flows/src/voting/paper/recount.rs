@@ -4,8 +4,6 @@
 //! the record, and its scan is kept.
 
 use yepiao_assembly::course::Phase;
-use yepiao_election::exposure::count_exposed_by_recount;
-use yepiao_election::paper::QuestionTotals;
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::paper::{self, Count};
 use yepiao_store::voting::{count, poll};
@@ -13,11 +11,11 @@ use yepiao_store::voting::{count, poll};
 use crate::accounts::access::{self, Caller};
 use crate::accounts::two_people::Person;
 use crate::base::files::{self, Kind, Owner};
-use crate::voting::paper::count::{new_paper_count, parse_totals};
+use crate::voting::paper::count::new_paper_count;
 use crate::voting::paper::{check_teller, drafts, wrong_phase_error};
 use crate::voting::polls::Poll;
-use crate::voting::{rulings, secrecy};
-use crate::{CommunityAccess, Context, OptionExt, Permission, Refusal, Result};
+use crate::voting::rulings;
+use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 /// Authorizes a request to count paper ballots. A recount is not limited to tellers.
 pub fn authorize_counting(
@@ -88,23 +86,4 @@ pub(super) fn delete_unsealed_scan(ctx: &mut Context<'_>, poll: &Poll) -> Result
         }
     }
     Ok(())
-}
-
-/// Whether comparing a running recount's totals with the first sheet would reveal a secret vote.
-pub fn reveals_choices(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    totals: &[QuestionTotals],
-) -> Result<bool> {
-    if poll.has_signed_ballots() {
-        return Ok(false);
-    }
-
-    let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else { return Ok(false) };
-    let tallies = paper::tallies(ctx.conn, &poll.row.id, first_count.round)?;
-    let first =
-        tallies.first().or_inconsistent(poll, "has no tallies for the count under review")?;
-
-    let areas = secrecy::read_areas(ctx, &poll.row.id)?.paper;
-    Ok(count_exposed_by_recount(&areas, &parse_totals(&first.content)?, totals) > 0)
 }

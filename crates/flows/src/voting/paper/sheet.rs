@@ -67,31 +67,13 @@ pub struct SheetData {
 /// Returns the totals, or [`Refusal::PapersNotAgreed`] if the two tellers do not agree yet.
 pub fn totals(ctx: &mut Context<'_>, poll: &Poll) -> Result<SheetData> {
     let (_, tallies) = load_agreed_count(ctx, poll)?;
-    build_sheet_data(ctx, poll, &tallies)
-}
-
-/// Like [`totals`], but ignores a recount until its sheet is sealed.
-pub(crate) fn load_totals_in_force(ctx: &mut Context<'_>, poll: &Poll) -> Result<SheetData> {
-    let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else {
-        return totals(ctx, poll);
-    };
-
-    let tallies = paper::tallies(ctx.conn, &poll.row.id, first_count.round)?;
-    build_sheet_data(ctx, poll, &tallies)
-}
-
-fn build_sheet_data(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    tallies: &[paper::Tally],
-) -> Result<SheetData> {
     let first = tallies.first().or_inconsistent(poll, "is being counted but has no tallies")?;
     let opened = opening::load_active_opening(ctx, poll)?;
     Ok(SheetData {
         ballot_questions: opened.election.parameters().questions.clone(),
         serials: count_papers_by_state(ctx, &poll.row.id)?,
         tellers: tallies.iter().map(to_teller).collect::<Result<_>>()?,
-        method: find_method(tallies).unwrap_or(first.method),
+        method: find_method(&tallies).unwrap_or(first.method),
         questions: parse_totals(&first.content)?,
     })
 }

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_election::exposure::is_small;
 use yepiao_election::paper::{Serials, Teller};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::ids::{PaperId, PollId};
@@ -48,8 +47,6 @@ pub struct PaperProgress {
     pub sealed_at: Option<Timestamp>,
     /// Each time that the count was restarted after two tellers had agreed on the totals.
     pub restarts: Vec<CountRestart>,
-    /// Whether so few people voted on paper that the totals could reveal how somebody voted.
-    pub may_reveal_choices: bool,
 }
 
 pub(super) fn count_papers_by_state(ctx: &mut Context<'_>, poll: &PollId) -> Result<Serials> {
@@ -100,7 +97,6 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
     let differences = count.as_ref().map_or("[]", |count| &count.differences);
 
     Ok(PaperProgress {
-        may_reveal_choices: !poll.has_signed_ballots() && is_small(serials.valid),
         serials,
         reasons,
         set_aside: list_set_aside(ctx, id, &rows)?,

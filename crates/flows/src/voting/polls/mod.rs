@@ -88,7 +88,7 @@ pub(crate) use roll::{check_may_start, check_publishable, load_original_roll};
 pub use roll::{load_public_roll, publish_roll};
 pub use rules::choose_variants;
 pub use scope::check_in_scope;
-pub(crate) use scope::{count_few_voters, find_effective_version, has_empty_part, load_voter_list};
+pub(crate) use scope::{find_effective_version, has_empty_part, load_voter_list};
 pub(crate) use staff::{
     add_appointment, check_no_conflict, check_no_interest, check_person_has_no_conflict,
     dismiss_from_all_polls, list_serving_tellers, list_spare_tellers,

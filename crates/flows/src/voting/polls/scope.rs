@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_part;
-use yepiao_assembly::scope::{FEW_VOTERS, add_to_title};
+use yepiao_assembly::scope::add_to_title;
 use yepiao_election::package::{Part, extent_label};
 use yepiao_election::roll::{Roll, UnitAddress};
 use yepiao_store::ids::RollId;
@@ -121,18 +121,6 @@ pub(crate) fn load_voter_list(
     version: &RollId,
 ) -> Result<Arc<MaskedList>> {
     rolls::version::load_masked_part(ctx, &poll.row.community_id, version, &poll.scope)
-}
-
-/// Returns the number of voters in scope if it is so small that the totals could reveal their
-/// choices.
-pub(crate) fn count_few_voters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<u64>> {
-    if poll.scope.is_empty() {
-        return Ok(None);
-    }
-
-    let Some(version) = find_effective_version(ctx, poll)? else { return Ok(None) };
-    let people = load_voter_list(ctx, poll, &version)?.entitled().people;
-    Ok((1..FEW_VOTERS).contains(&people).then_some(people))
 }
 
 /// Fails with an explanation if the address is outside the poll's scope. The result depends only on

@@ -104,7 +104,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     },
     // Counts all votes.
     Reading {
-        measured: "counting_show_secrecy",
+        measured: "",
         once: "lists_close_list lists_cancel_list counting_share counting_sign polls_publish_result
             polls_publish_result_before_answers polls_make_final polls_file rulings_confirm_ruling",
         without_data: "",
