@@ -152,10 +152,13 @@ impl Demo {
             (&turnout["entitled"]["people"], &turnout["took_part"]["people"]),
             (&json!(721), &json!(527))
         );
-        let area = |of: &str| turnout[of]["area"].as_u64().unwrap();
-        assert!(area("took_part") * 10 > area("entitled") * 7, "{turnout}");
 
         let stairs = self.get_in_poll("zuzhang", "turnout");
+        let area = |of: &str| -> u64 {
+            let of_stair = |stair: &Value| stair["turnout"][of]["area"].as_u64().unwrap();
+            items(&stairs["stairs"]).iter().map(of_stair).sum()
+        };
+        assert!(area("took_part") * 10 > area("entitled") * 7, "{stairs}");
         let delivered: u64 = items(&stairs["stairs"])
             .iter()
             .map(|stair| stair["handed_over"].as_u64().unwrap())

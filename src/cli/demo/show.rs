@@ -162,7 +162,7 @@ fn format_percentage(part: u64, of: u64) -> String {
     format!("{}.{}%", tenths.div_euclid(10), tenths.rem_euclid(10))
 }
 
-/// Describes the turnout so far.
+/// Describes the public turnout so far, whose area is rounded down.
 fn describe_turnout(client: &Client, poll: &str, lang: Language) -> Result<String, RequestError> {
     let seen: Value =
         serde_json::from_str(&client.get(&format!("api/v1/public/polls/{poll}/turnout"))?)
@@ -182,14 +182,14 @@ fn describe_turnout(client: &Client, poll: &str, lang: Language) -> Result<Strin
     Ok(match lang {
         Language::Chinese => {
             format!(
-                "已参加表决：{people} / {all} 人（{by_people}），{} / {} 平方米（{by_area}）\n",
+                "已参加表决：{people} / {all} 人（{by_people}），不少于 {} / {} 平方米（{by_area}）\n",
                 format_area(took),
                 format_area(whole)
             )
         }
         Language::English => {
             format!(
-                "Turnout: {people} of {all} voters ({by_people}), {} of {} m² ({by_area})\n",
+                "Turnout: {people} of {all} voters ({by_people}), at least {} of {} m² ({by_area})\n",
                 format_area(took),
                 format_area(whole)
             )

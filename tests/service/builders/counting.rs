@@ -161,6 +161,12 @@ impl Open<'_> {
         result
     }
 
+    /// Returns the result with its exact areas, as the chair reads it.
+    #[track_caller]
+    pub(crate) fn exact_result(&self) -> Value {
+        self.poll.chair.get(&format!("{}/result", self.poll.path)).ok(200)
+    }
+
     /// Asserts that a checkpoint newer than the record verifies once the later log entries are
     /// supplied.
     pub(crate) fn assert_latest_checkpoint_verifies(&self, state: &str) {

@@ -307,19 +307,32 @@ impl<'s> Open<'s> {
     /// stairwell.
     #[track_caller]
     pub(crate) fn turnout(&self) -> u64 {
-        let public = self.server.get(&self.path("turnout")).ok(200)["turnout"].clone();
-        let stairs = self.poll.chair.get(&format!("{}/turnout", self.poll.path)).ok(200);
-        for (total, part) in [
-            ("took_part", "people"),
-            ("took_part", "area"),
-            ("entitled", "people"),
-            ("entitled", "area"),
-        ] {
-            let of_stair = |stair: &Value| stair["turnout"][total][part].as_u64().unwrap();
-            let counted: u64 = stairs["stairs"].as_array().unwrap().iter().map(of_stair).sum();
-            assert_eq!(public[total][part], counted, "{total} {part}");
+        let public = self.server.get(&self.path("turnout")).ok(200);
+        let [took_part, entitled] = self.sum_stairwells();
+        assert_eq!(public["turnout"]["entitled"], entitled);
+        assert_eq!(public["turnout"]["took_part"]["people"], took_part["people"]);
+
+        // While the public area is rounded, staff find the running total on the timeline.
+        if public["area_is_rounded"] == false {
+            assert_eq!(public["turnout"]["took_part"], took_part);
+        } else if let Some(voting) =
+            self.poll.chair.get(&format!("{}/road", self.poll.path)).ok(200).get("voting")
+        {
+            assert_eq!(voting["took_part"], took_part);
         }
-        public["took_part"]["people"].as_u64().unwrap()
+        took_part["people"].as_u64().unwrap()
+    }
+
+    /// Returns the exact weights of the participants and of all voters, as staff can add them up.
+    #[track_caller]
+    pub(crate) fn sum_stairwells(&self) -> [Value; 2] {
+        let stairs = self.poll.chair.get(&format!("{}/turnout", self.poll.path)).ok(200);
+        let sum = |total: &str, part: &str| -> u64 {
+            let of_stair = |stair: &Value| stair["turnout"][total][part].as_u64().unwrap();
+            stairs["stairs"].as_array().unwrap().iter().map(of_stair).sum()
+        };
+        ["took_part", "entitled"]
+            .map(|total| json!({ "people": sum(total, "people"), "area": sum(total, "area") }))
     }
 
     /// Fetches and verifies the log's current checkpoint.

@@ -40,6 +40,7 @@ mod publication;
 mod registrations;
 mod rulings;
 mod scope;
+mod secrecy;
 mod service_key;
 mod sheets;
 mod slept;

@@ -162,9 +162,11 @@ fn the_answer_to_a_late_objection_may_state_how_much_is_disputed(server: &Server
     stage.answers(1, "\"1\"", &answer).problem(422, "field_invalid");
     answer["disputed"] = json!({ "people": 1, "area_centi_m2": 8_956 });
     stage.answers(1, "\"1\"", &answer).ok(200);
+    let listed = stage.chair.get(&format!("{}/objections", stage.poll)).ok(200);
+    assert_eq!(listed["items"][0]["answer"]["disputed"], answer["disputed"]);
     assert_eq!(
         stage.public("/objections").ok(200)["items"][0]["answer"]["disputed"],
-        answer["disputed"]
+        json!({ "people": 1 })
     );
 }
 

@@ -47,6 +47,12 @@ pub enum Permission {
     HandOverPapers,
     /// See how many paper ballots are at each stage, and the progress of their count.
     SeePapers,
+    /// See the exact area behind each answer, channel and doubt of a secret ballot. Areas are often
+    /// unique, so these totals can reveal a home's choice.
+    SeeExactFigures,
+    /// See the totals of the paper count, the tally sheet and its scan. Tellers may do this only
+    /// until the result is final.
+    SeePaperTotals,
     /// Read the responses to named lists, including names. Each access is logged.
     SeeLines,
     /// Enter responses to named lists on behalf of owners. Canvassers may do this only in their own
@@ -174,7 +180,10 @@ pub const fn has_permission(role: Role, permission: Permission) -> bool {
         Permission::SeeFiling => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
         Permission::Rule => !matches!(role, Role::Canvasser | Role::Auditor),
         Permission::SeePapers => !matches!(role, Role::Canvasser),
-        Permission::ReadAudit => matches!(role, Role::Chair | Role::Supervisor | Role::Auditor),
+        Permission::SeePaperTotals => !matches!(role, Role::Member | Role::Canvasser),
+        Permission::ReadAudit | Permission::SeeExactFigures => {
+            matches!(role, Role::Chair | Role::Supervisor | Role::Auditor)
+        }
         Permission::ReadEvents => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
     }
 }
@@ -281,6 +290,8 @@ mod tests {
             Permission::SeeRoll,
             Permission::SeeUnits,
             Permission::LookAtOwners,
+            Permission::SeeExactFigures,
+            Permission::SeePaperTotals,
         ] {
             assert!(!operator_has_permission(permission), "{permission:?}");
         }

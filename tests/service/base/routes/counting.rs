@@ -73,6 +73,13 @@ pub(super) const TABLE: &[RouteCase] = &[
     },
     RouteCase {
         method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/result",
+        who: Roles(&["chair", "supervisor", "auditor"]),
+        body: none,
+        status: 404,
+    },
+    RouteCase {
+        method: "GET",
         path: "/api/v1/public/polls/{poll}/certificate.jws",
         who: Anybody,
         body: none,

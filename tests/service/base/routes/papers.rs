@@ -12,6 +12,7 @@ use crate::support::pictures::PAPER;
 const TELLER: &[&str] = &["teller"];
 const TELLER_OR_CHAIR: &[&str] = &["chair", "teller"];
 const SEE: &[&str] = &["chair", "member", "supervisor", "teller", "auditor"];
+const SEE_TOTALS: &[&str] = &["chair", "supervisor", "teller", "auditor"];
 
 fn paper_serial_body(_: &World<'_>) -> Value {
     json!({ "serial": "K7P4-92XD" })
@@ -96,14 +97,14 @@ pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/totals",
-        who: Roles(SEE),
+        who: Roles(SEE_TOTALS),
         body: none,
         status: 409,
     },
     RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
-        who: Roles(SEE),
+        who: Roles(SEE_TOTALS),
         body: none,
         status: 409,
     },
@@ -124,7 +125,7 @@ pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/scan",
-        who: Roles(SEE),
+        who: Roles(SEE_TOTALS),
         body: none,
         status: 404,
     },

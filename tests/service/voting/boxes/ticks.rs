@@ -107,7 +107,8 @@ fn ticks_give_the_estimate_that_tasks_and_visits_follow(server: &Server) {
     assert!(
         !list_kinds(&tasks).iter().any(|kind| ["remind_voters", "extend_voting"].contains(kind))
     );
-    assert_eq!(server.get(&team.open.path("turnout")).ok(200)["turnout"]["took_part"], weight(4));
+    assert_eq!(team.open.turnout(), 4);
+    assert_eq!(team.open.sum_stairwells()[0], weight(4));
 }
 
 fn every_stairwell_list_names_both_flats_of_one_owner(server: &Server) {

@@ -14,10 +14,9 @@ fn days(open: &Open<'_>, person: &Person<'_>) -> Vec<Value> {
 /// Returns the headcounts of the last three days, asserting that the last equals total turnout.
 fn last_three_days(open: &Open<'_>) -> Vec<u64> {
     let days = days(open, &open.poll.chair);
-    assert_eq!(
-        days.last().unwrap()["took_part"],
-        open.server.get(&open.path("turnout")).ok(200)["turnout"]["took_part"]
-    );
+    let [took_part, _] = open.sum_stairwells();
+    assert_eq!(days.last().unwrap()["took_part"], took_part);
+    assert_eq!(took_part["people"], open.turnout());
     days[days.len() - 3..].iter().map(|day| day["took_part"]["people"].as_u64().unwrap()).collect()
 }
 

@@ -50,6 +50,14 @@ struct PollTurnout {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     turnout: Option<TurnoutView>,
+    /// Whether the area in `took_part` is rounded down to a multiple of 5% of the roll. It is until
+    /// the last ballot has been logged, because each increase would identify a flat.
+    area_is_rounded: bool,
+    /// Whether two thirds of the voters and of the area have taken part, judging by the exact
+    /// figures. It is missing whenever `turnout` is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    quorum_reached: Option<bool>,
     /// Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
     /// be so many that `turnout` says little, and otherwise `partial`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -167,7 +175,14 @@ async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
             None => None,
         };
 
-        let view = PollTurnout { turnout: turnout.map(TurnoutView::from), coverage };
+        let shown =
+            if has_voting_ended { turnout } else { turnout.map(Turnout::with_rounded_area) };
+        let view = PollTurnout {
+            turnout: shown.map(TurnoutView::from),
+            area_is_rounded: !has_voting_ended,
+            quorum_reached: turnout.map(Turnout::has_quorum),
+            coverage,
+        };
         Ok(reply::with_one_minute_cache(reply::json(200, &view)?))
     })
     .await

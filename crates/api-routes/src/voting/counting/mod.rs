@@ -2,6 +2,7 @@
 //! are public, except those that need a trustee's link. The record is public only for a limited
 //! period.
 
+mod certified;
 mod files;
 mod keys;
 mod participants;

@@ -61,10 +61,6 @@ pub(super) struct CountProgress {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     ballots: Option<i64>,
-    /// The total area of the ballots in the sums, in 0.01 m².
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    area_centi_m2: Option<i64>,
     /// How many holders of the joint key are needed to decrypt the totals.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -129,8 +125,7 @@ impl From<Progress> for CountProgress {
             },
         };
 
-        let (statement, ballots, area) =
-            row.map_or((None, None, None), |row| (row.statement, row.ballots, row.area));
+        let (statement, ballots) = row.map_or((None, None), |row| (row.statement, row.ballots));
         let statement_digest =
             statement.as_ref().map(|statement| Digest::of(statement.as_bytes()).to_string());
         let trustees = trustees.into_iter().map(TrusteeStatus::from).collect();
@@ -142,7 +137,6 @@ impl From<Progress> for CountProgress {
             statement,
             statement_digest,
             ballots,
-            area_centi_m2: area,
             threshold,
             trustees,
         }

@@ -1,48 +1,58 @@
 //! The result (计票结果). All its figures come from the signed certificate, so the page cannot
 //! differ from the certificate.
 
-use std::collections::BTreeMap;
-
 use actix_web::HttpResponse;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::background::counting::rewrite_record;
 use yepiao_api::http::problem::Problem;
 use yepiao_api::http::reply;
-use yepiao_api::views::agenda::ScopePart;
 use yepiao_api::views::disclosure::{ResultDisclosure, ResultSecondTally};
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rulings::ResultRuling;
 use yepiao_api::{
-    Answer, Call, PathParams, Public, PublicPollPath, QueryParams, Result, Rfc3339, Router,
-    add_routes, to_rfc3339,
+    Access, Answer, Call, PathParams, PollPath, Public, PublicPollPath, QueryParams, Result,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::course::Phase;
 use yepiao_election::certificate::{Candidate, Decision, ItemStanding, Verdict};
-use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use yepiao_flows::voting::counting::{self, CertifiedResult};
 use yepiao_flows::voting::disclosure::{caveats, second_tally};
 use yepiao_flows::voting::polls::signed_result::{ItemTotals, parse_payload};
 use yepiao_flows::voting::rulings::{self, Awaited};
-use yepiao_flows::voting::{basis, disclosure, headline, ties};
-use yepiao_flows::{Context, Error, ResultExt as _};
+use yepiao_flows::voting::{basis, disclosure, exact_figures, headline, polls, ties};
+use yepiao_flows::{Context, Permission};
 use yepiao_store::ids::PollId;
 
 use crate::voting::counting::EditionQuery;
+use crate::voting::counting::certified::{Certificate, RankedCandidate};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         show_result: Public,
+        show_exact_result: Access::community(Permission::SeeExactFigures),
         download_certificate: Public,
     });
 }
 
-/// A number of people and their area in 0.01 m².
-#[derive(Deserialize, Serialize, ToSchema)]
-struct Votes {
-    people: u64,
-    area: u64,
+/// `public` has exact head counts and the verdicts, but no exact area for an answer, a channel or a
+/// doubt, because that could reveal a home's choice. `full` has every figure.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum ResultEdition {
+    Public,
+    Full,
+}
+
+/// `implied` if the head counts prove the outcome, whichever participants are behind them.
+/// Otherwise `attested`, and checking the area takes the full record. That is normal in a close
+/// vote, so do not show it as a warning.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum ItemAreaCheck {
+    Implied,
+    Attested,
 }
 
 /// The result of a poll.
@@ -53,6 +63,7 @@ struct PollResult {
     title: String,
     /// `counted`, `published`, `final` or `filed`.
     state: Phase,
+    edition: ResultEdition,
     counted_at: Rfc3339,
     /// When the result was published (公示).
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -66,9 +77,9 @@ struct PollResult {
     /// Number of objections to this poll, on any topic, that the preparatory group has not answered
     /// yet.
     objections_unanswered: u32,
-    /// SHA-256 of `certificate.jws`, as on the notice of the result.
+    /// SHA-256 of the public `certificate.jws`, as on the notice of the result.
     certificate_digest: String,
-    /// SHA-256 of the record. It changes after a correction or a new disclosure.
+    /// SHA-256 of the public record. It changes after a correction or a new disclosure.
     record_digest: String,
     /// What must happen before the result can become final.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -128,6 +139,10 @@ struct ResultItem {
     /// The candidates who take a seat, by rank, or the chosen option. Empty for a proposal, and if
     /// the item was annulled or no committee was formed.
     winners: Vec<RankedCandidate>,
+    /// Present in the public edition.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    area_check: Option<ItemAreaCheck>,
 }
 
 impl ResultItem {
@@ -138,7 +153,11 @@ impl ResultItem {
         };
 
         let status = if drawn.is_empty() { status } else { Verdict::Complete };
-        Self { status, winners: winners.iter().chain(drawn).map(to_view).collect() }
+        Self {
+            status,
+            winners: winners.iter().chain(drawn).map(to_view).collect(),
+            area_check: None,
+        }
     }
 }
 
@@ -154,305 +173,6 @@ fn list_drawn(
         Some(Candidate { position, name })
     };
     Ok(results.into_iter().flat_map(|result| result.seats).filter_map(find_candidate).collect())
-}
-
-/// The content of the signed certificate, without any outcome that has no effect. An annulled item
-/// lists nobody as elected, and has no `winner`, `run_off` or `sentences`.
-#[derive(Deserialize, Serialize, ToSchema)]
-struct Certificate {
-    /// The election's fingerprint φ.
-    phi: String,
-    /// The log's name.
-    origin: String,
-    /// SHA-256 of the rule set.
-    rules: String,
-    /// SHA-256 of every file in the record, by name.
-    files: BTreeMap<String, String>,
-    /// The checkpoint that the trustees signed. It covers the log up to the entry for the paper
-    /// tally sheet.
-    checkpoint: LogHead,
-    /// The buildings and stairwells that the vote was limited to. Missing if it covered the whole
-    /// community.
-    #[serde(default, skip_serializing_if = "Vec::is_empty", rename = "extent")]
-    scope: Vec<ScopePart>,
-    /// The totals of all voters who are entitled to vote.
-    roll: RollTotals,
-    /// The turnout, split by voting channel.
-    participation: Participation,
-    /// The result of each question, in ballot order.
-    items: Vec<ItemResult>,
-}
-
-impl Certificate {
-    fn new(decision: &Decision) -> Result<Self, Error> {
-        let view = serde_json::to_value(decision).and_then(serde_json::from_value);
-        Ok(view.or_internal("a certificate that does not fit its view")?)
-    }
-}
-
-/// The size and root hash of a log.
-#[derive(Deserialize, Serialize, ToSchema)]
-struct LogHead {
-    /// Number of entries.
-    size: u64,
-    /// Root of the Merkle tree, hexadecimal.
-    root: String,
-}
-
-/// The totals of the roll, with and without parking spaces.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = RollCounted)]
-struct RollTotals {
-    parking_counts: bool,
-    with_parking: Votes,
-    without_parking: Votes,
-}
-
-/// The turnout of a poll.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = TookPart)]
-struct Participation {
-    /// All entitled voters.
-    entitled: Votes,
-    /// All participants.
-    took_part: Votes,
-    /// Votes from the voters' own devices.
-    electronic: Votes,
-    /// Votes cast on paper ballots.
-    paper: Votes,
-    /// Electronic votes that voters cast with the help of another person.
-    assisted: Votes,
-}
-
-/// The result of one question on the ballot.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[serde(tag = "type", rename_all = "snake_case")]
-#[schema(as = ItemDecided)]
-enum ItemResult {
-    Committee(CommitteeResult),
-    Matter(MatterResult),
-    Choice(ChoiceResult),
-}
-
-/// The ballot counts for a question: electronic, paper, and both together.
-#[derive(Deserialize, Serialize, ToSchema)]
-struct ItemTurnout {
-    electronic: BallotCounts,
-    paper: BallotCounts,
-    both: BallotCounts,
-}
-
-/// The number of valid, blank and invalid ballots.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = BallotsIn)]
-struct BallotCounts {
-    /// The total of all voters on the roll.
-    total: Votes,
-    /// Ballots with a valid answer, including abstentions (弃权).
-    valid: Votes,
-    blank: Votes,
-    invalid: Votes,
-}
-
-/// Votes for one answer, by how they were cast.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = OptionCounted)]
-struct OptionVotes {
-    /// Either `favour`, `against` or `abstain`, or the name of a candidate or option as printed on
-    /// the ballot.
-    name: String,
-    electronic: Votes,
-    paper: Votes,
-    both: Votes,
-}
-
-/// A sentence about the result. The Chinese version is authoritative.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = SentenceSaid)]
-struct ResultSentence {
-    zh: String,
-    en: String,
-}
-
-/// Whether the votes are `below`, `exactly` at or `above` the required majority, by number of
-/// voters and by area.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = Standings)]
-struct MajorityComparison {
-    people: String,
-    area: String,
-}
-
-/// Whether a majority was reached.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = ApprovalReached)]
-struct Approval {
-    standing: MajorityComparison,
-    carried: bool,
-}
-
-/// The result of a proposal.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = MatterDecided)]
-struct MatterResult {
-    title: String,
-    /// The proposal's legal category, as stated in `package.json`.
-    subject: Subject,
-    /// The required majority: `ordinary` (more than half) or `special` (at least three quarters).
-    majority: Majority,
-    turnout: ItemTurnout,
-    /// Votes in favour (同意), against (反对) and abstaining (弃权).
-    options: Vec<OptionVotes>,
-    readings: MatterOutcomes,
-    /// Sentences that describe the turnout and the outcome.
-    sentences: Vec<ResultSentence>,
-}
-
-/// The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = MatterReadings)]
-struct MatterOutcomes {
-    by_rule: MatterOutcome,
-    otherwise: MatterOutcome,
-}
-
-/// The outcome of a proposal under one rule for blank and invalid ballots.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = MatterRead)]
-struct MatterOutcome {
-    took_part: Votes,
-    /// How the turnout compares with the required two thirds.
-    participation: MajorityComparison,
-    approval: Approval,
-    verdict: MatterVerdict,
-}
-
-/// The result of a choice between several options.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = ChoiceDecided)]
-struct ChoiceResult {
-    title: String,
-    /// The legal category, as stated in `package.json`.
-    subject: Subject,
-    /// The majority that an option needs: `ordinary` (more than half) or `special` (at least three
-    /// quarters).
-    majority: Majority,
-    turnout: ItemTurnout,
-    /// The votes for each option in the announced order, followed by "none of these" (都不同意) and
-    /// abstentions (弃权).
-    options: Vec<OptionVotes>,
-    readings: ChoiceOutcomes,
-    /// The winning option. Missing if no option has the required majority.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    winner: Option<NamedOffer>,
-    /// The options that go into a run-off, in the announced order. Empty unless a first round ended
-    /// with `no_decision`.
-    run_off: Vec<NamedOffer>,
-    /// Sentences that describe the turnout, the outcome, and each option.
-    sentences: Vec<ResultSentence>,
-}
-
-/// The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
-#[derive(Deserialize, Serialize, ToSchema)]
-struct ChoiceOutcomes {
-    by_rule: ChoiceOutcome,
-    otherwise: ChoiceOutcome,
-}
-
-/// The outcome of a choice under one rule for blank and invalid ballots. Options are identified by
-/// their zero-based position in the announced order.
-#[derive(Deserialize, Serialize, ToSchema)]
-struct ChoiceOutcome {
-    took_part: Votes,
-    /// How the turnout compares with the required two thirds.
-    participation: MajorityComparison,
-    /// Whether each option has the required majority.
-    approvals: Vec<Approval>,
-    /// `carried` if an option has the required majority, or `rejected` if the owners turned them
-    /// all down.
-    verdict: MatterVerdict,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    winner: Option<u64>,
-    run_off: Vec<u64>,
-}
-
-/// One of the options in a choice.
-#[derive(Deserialize, Serialize, ToSchema)]
-struct NamedOffer {
-    /// The option's position in the announced order, starting at 0.
-    position: u64,
-    name: String,
-}
-
-/// The result of a committee election.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = CommitteeDecided)]
-struct CommitteeResult {
-    title: String,
-    seats: u64,
-    /// The minimum number of members that a valid committee needs.
-    least: u64,
-    /// Number of alternates to be elected.
-    alternate_places: u64,
-    /// Whether each candidate was voted on separately (for, against or abstain).
-    each: bool,
-    turnout: ItemTurnout,
-    /// Votes in favour of each candidate, in the published order.
-    options: Vec<OptionVotes>,
-    readings: CommitteeOutcomes,
-    /// Candidates with enough votes no matter how ties are resolved, ordered by rank. Empty if
-    /// the item was annulled or no committee was formed. `winners` in the result's `items` also has
-    /// those who won a seat by lot.
-    elected: Vec<RankedCandidate>,
-    /// Candidates who become alternates no matter how ties are resolved, ordered by rank.
-    alternates: Vec<RankedCandidate>,
-    /// Sentences that describe the turnout, the outcome, and each candidate in the published order.
-    sentences: Vec<ResultSentence>,
-}
-
-/// The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = CommitteeReadings)]
-struct CommitteeOutcomes {
-    by_rule: CommitteeOutcome,
-    otherwise: CommitteeOutcome,
-}
-
-/// An election's outcome under one rule for blank and invalid ballots. Candidates are identified by
-/// their zero-based position in the published order.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = CommitteeRead)]
-struct CommitteeOutcome {
-    took_part: Votes,
-    /// How the turnout compares with the required two thirds.
-    participation: MajorityComparison,
-    approvals: Vec<Approval>,
-    elected: Vec<u64>,
-    alternates: Vec<u64>,
-    ties: Vec<CandidateTie>,
-    verdict: CommitteeVerdict,
-}
-
-/// Candidates who are tied, when there are not enough seats or alternate positions for all of them.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = CandidatesTied)]
-struct CandidateTie {
-    candidates: Vec<u64>,
-    /// The number of seats that stay unfilled because of the tie.
-    seats: u64,
-    /// The number of alternate positions that stay unfilled because of the tie.
-    alternates: u64,
-}
-
-/// A candidate.
-#[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = CandidateRanked)]
-struct RankedCandidate {
-    /// The candidate's position in the published order, starting at 0.
-    position: u64,
-    name: String,
 }
 
 impl PollResult {
@@ -489,6 +209,7 @@ impl PollResult {
 
         Ok(Self {
             state: poll.phase(),
+            edition: ResultEdition::Full,
             published_at: poll.result_published_at().map(to_rfc3339),
             comments_until: comments_until.map(to_rfc3339),
             objections_unanswered,
@@ -515,6 +236,10 @@ impl PollResult {
 }
 
 /// Get the result (tally) of a counted poll.
+///
+/// A secret ballot's result has the `edition` `public`, whoever asks. For its exact areas, use
+/// `GET /communities/{community}/polls/{poll}/result`. The edition is `full` if the ballots are
+/// signed or posted, or if the poll was counted by version 0.7.0 or earlier.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/result",
@@ -541,6 +266,46 @@ async fn show_result(
         Ok(reply::with_one_minute_cache(reply::json(200, &result)?))
     })
     .await
+}
+
+/// Get the result with its exact areas.
+///
+/// Exact areas can reveal a home's choice in a secret ballot, so do not publish them. The access is
+/// recorded in the audit log, at most once an hour for each person. The response is `410` once the
+/// poll's record has been erased.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/result",
+    tag = "counting",
+    params(PollPath, EditionQuery),
+    responses((status = 200, description = "The result's full edition", body = PollResult))
+)]
+async fn show_exact_result(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    query: QueryParams<EditionQuery>,
+) -> Answer {
+    let id = path.poll.clone();
+    call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &id).map(drop)?)).await?;
+    refresh_record(&call, path.poll.clone()).await?;
+
+    let id = path.poll.clone();
+    let pending = call.query_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &id)?;
+        let certified = counting::load_result(ctx, &id, query.edition())?;
+        let result = PollResult::new(ctx, certified)?;
+        Ok((result, exact_figures::is_look_logged(ctx, access, &poll)?))
+    });
+    let (result, is_logged) = pending.await?;
+
+    if !is_logged {
+        let pending = call.write_value(move |ctx, access| {
+            let poll = polls::load(ctx, access, &path.poll)?;
+            Ok(exact_figures::log_look(ctx, access, &poll)?)
+        });
+        pending.await?;
+    }
+    call.to_response(reply::json(200, &result))
 }
 
 /// Makes `record_digest` match the download at once, because clients compare the two right after

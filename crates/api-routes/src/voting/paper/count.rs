@@ -13,16 +13,17 @@ use yepiao_api::render::print::count_sheet::html;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::views::rulings::RulingObstacle;
 use yepiao_api::{
-    Access, Answer, HandlerError, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
+    Access, Answer, Callers, HandlerError, PathParams, PendingAnswer, PollPath, Result, Rfc3339,
+    Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
 use yepiao_election::weight::Weight;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::paper::{CountMethod, CountStep, counters, drafts};
-use yepiao_flows::voting::{paper, polls};
+use yepiao_flows::voting::polls::Poll;
+use yepiao_flows::voting::{exact_figures, paper, polls};
+use yepiao_flows::{CommunityAccess, Context, Permission};
 use yepiao_store::Timestamp;
 
 /// The state of a poll's paper ballots.
@@ -59,6 +60,8 @@ struct Papers {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     own_outstanding: Option<i64>,
+    /// Whether the caller may get the totals, the tally sheet and its scan.
+    may_see_totals: bool,
     /// JSON pointers into `questions` that show where the two tellers' entries differed in the
     /// previous round.
     #[schema(example = json!(["/0/options/1/area"]))]
@@ -120,9 +123,14 @@ struct NewPaperRestart {
     reason: String,
 }
 
-impl From<paper::PaperProgress> for Papers {
-    fn from(state: paper::PaperProgress) -> Self {
-        Self {
+impl Papers {
+    fn new(
+        ctx: &mut Context<'_>,
+        access: &CommunityAccess,
+        poll: &Poll,
+        state: paper::PaperProgress,
+    ) -> Result<Self> {
+        Ok(Self {
             balance: state.serials.into(),
             reasons: state.reasons,
             set_aside: state.set_aside,
@@ -133,12 +141,13 @@ impl From<paper::PaperProgress> for Papers {
             own_step: None,
             partners: None,
             own_outstanding: None,
+            may_see_totals: exact_figures::may_see_paper_totals(ctx, access, poll)?,
             differences: state.differences,
             begun_anew: state.restarts.into_iter().map(PaperRestart::from).collect(),
             agreed: state.agreed,
             scan: state.scan,
             sealed_at: state.sealed_at.map(to_rfc3339),
-        }
+        })
     }
 }
 
@@ -352,16 +361,18 @@ struct PaperDraft {
 }
 
 pub(super) fn routes(router: &mut Router) {
+    let totals_readers =
+        Access::poll(Permission::SeePapers).described_as(Callers::With(Permission::SeePaperTotals));
     add_routes!(router, {
         list_areas: Access::counters(),
         create_draft_key: Access::counters(),
         describe_draft: Access::counters(),
         show_papers: Access::poll(Permission::SeePapers).read_only(),
         submit_totals: Access::counters(),
-        show_totals: Access::poll(Permission::SeePapers).read_only(),
-        print_sheet: Access::poll(Permission::SeePapers),
+        show_totals: totals_readers.read_only(),
+        print_sheet: totals_readers,
         upload_scan: Access::counters(),
-        show_scan: Access::poll(Permission::SeePapers),
+        show_scan: totals_readers,
         seal_count: Access::counters(),
         restart_count: Access::counters(),
     });
@@ -390,7 +401,8 @@ fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
         let partners = counters::list_partners(ctx, access, &poll)?
             .map(|partners| partners.into_iter().map(PaperPartner::from).collect());
 
-        let shared = Papers::from(paper::state(ctx, &poll)?);
+        let state = paper::state(ctx, &poll)?;
+        let shared = Papers::new(ctx, access, &poll, state)?;
         reply::json(200, &Papers { own_step, partners, own_outstanding, ..shared })
     })
 }
@@ -495,14 +507,18 @@ fn submit_totals(
             pile,
             questions: questions.into_iter().map(QuestionTotals::from).collect(),
         };
-        reply::json(200, &Papers::from(paper::submit_tally(ctx, access, &poll, &tally, method)?))
+        let state = paper::submit_tally(ctx, access, &poll, &tally, method)?;
+        reply::json(200, &Papers::new(ctx, access, &poll, state)?)
     })
 }
 
 /// Get the totals on which both tellers agree.
 ///
-/// The totals are printed on the tally sheet, which the tellers sign by hand. Canvassers have no
-/// access.
+/// The totals are printed on the tally sheet, which the tellers sign by hand.
+///
+/// Exact areas can reveal a home's choice, so tellers have access only until the result is final.
+/// Members have access only during a recount in which they have counted, or if the poll's figures
+/// are public. `GET …/papers` says whether you have access.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/totals",
@@ -514,6 +530,7 @@ fn submit_totals(
 fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
+        exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
         let totals = paper::totals(ctx, &poll)?;
         let view = PaperTotals {
@@ -527,7 +544,7 @@ fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Get the tally sheet as a printable page.
 ///
-/// The page has spaces for both tellers' signatures. Canvassers have no access.
+/// The page has spaces for both tellers' signatures. Access is limited as for `GET …/papers/totals`.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
@@ -539,6 +556,7 @@ fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
+        exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
         let totals = paper::totals(ctx, &poll)?;
         let tellers = poll.find_required_tellers();
@@ -580,7 +598,7 @@ async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Paylo
 
 /// Download the scan of the tally sheet.
 ///
-/// The download is recorded in the audit log. Canvassers have no access.
+/// The download is recorded in the audit log. Access is limited as for `GET …/papers/totals`.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
@@ -600,6 +618,8 @@ async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Paylo
 async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
+        exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
+
         let scan = paper::scan(ctx, &poll)?;
         audit::record_in_community(ctx, access, Action::LookedAtPaperSheet, &path.poll, &[])?;
         Ok::<_, HandlerError>(scan)
@@ -662,9 +682,7 @@ fn restart_count(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        reply::json(
-            200,
-            &Papers::from(paper::restart_count(ctx, access, &poll, &body.read()?.reason)?),
-        )
+        let state = paper::restart_count(ctx, access, &poll, &body.read()?.reason)?;
+        reply::json(200, &Papers::new(ctx, access, &poll, state)?)
     })
 }

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::limits::Submission;
-use yepiao_api::views::rolls::{Address, RollVoter, Unit, Weights};
+use yepiao_api::views::rolls::{Address, RollVoter, Unit};
 use yepiao_api::{
     Access, Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
     PollPath, Public, PublicPollPath, QueryParams, Rfc3339, Router, StaffCall, add_routes,
@@ -22,7 +22,7 @@ use yepiao_flows::owners::raisers;
 use yepiao_flows::voting::casting::cast_details::{Cast, VoterCasts};
 use yepiao_flows::voting::objections::{self, ObjectionInput, is_after_announcement};
 use yepiao_flows::voting::rulings::{self, Awaited};
-use yepiao_flows::voting::{findings, polls};
+use yepiao_flows::voting::{exact_figures, findings, polls};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::TextEnum;
 use yepiao_store::ids::PollId;
@@ -155,7 +155,18 @@ struct AnswerView {
     /// after the announcement.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    disputed: Option<Weights>,
+    disputed: Option<DisputedVotes>,
+}
+
+/// The votes that an objection could affect.
+#[derive(Serialize, ToSchema)]
+struct DisputedVotes {
+    people: u64,
+    /// Area in 0.01 m². It could identify a home, so only the chair and supervisors get it, on the
+    /// staff routes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    area_centi_m2: Option<u64>,
 }
 
 /// The objector and the objection's text.
@@ -302,16 +313,17 @@ struct DisputedWeight {
     area_centi_m2: u64,
 }
 
-impl From<&Objection> for PublicObjection {
-    fn from(row: &Objection) -> Self {
+impl PublicObjection {
+    fn new(row: &Objection, disputed_area: Option<i64>) -> Self {
         let number = |column: Option<i64>| column.and_then(|number| u64::try_from(number).ok());
-        let disputed = number(row.disputed_people).zip(number(row.disputed_area));
+        let disputed = number(row.disputed_people)
+            .map(|people| DisputedVotes { people, area_centi_m2: number(disputed_area) });
         let answer = row.answered_at.zip(row.decision).map(|(at, decision)| AnswerView {
             decision,
             summary: row.summary.clone().unwrap_or_default(),
             text: row.answer.clone().unwrap_or_default(),
             at: to_rfc3339(at),
-            disputed: disputed.map(|(people, area)| Weight { people, area }.into()),
+            disputed,
         });
 
         Self {
@@ -329,7 +341,7 @@ impl From<&Objection> for PublicObjection {
 impl From<Objection> for ObjectionListItem {
     fn from(row: Objection) -> Self {
         Self {
-            shown: (&row).into(),
+            shown: PublicObjection::new(&row, row.disputed_area),
             late: is_after_announcement(&row),
             added_to: row.has_additions(),
             version: row.version,
@@ -446,7 +458,9 @@ fn list_objections(
     send_list(call, query.into_inner(), ObjectionListItem::from, move |ctx, access, list| {
         let poll = polls::load(ctx, access, &path.poll)?;
         list.read(ctx, access, |ctx, _, [after], rows| {
-            Ok(objections::page(ctx, &poll, filter.answered, parse_cursor_key(&after, 0)?, rows)?)
+            let after = parse_cursor_key(&after, 0)?;
+            let page = objections::page(ctx, &poll, filter.answered, after, rows)?;
+            Ok(page.into_iter().map(|row| exact_figures::redact_objection(access, row)).collect())
         })
     })
 }
@@ -547,6 +561,7 @@ fn answer_objection(
 
         let miscount = Some(findings::admits_miscount(ctx, &row)?);
         let awaiting = rulings::find_awaited(ctx, &poll)?;
+        let row = exact_figures::redact_objection(access, row);
         let view = ObjectionListItem { miscount, awaiting, ..row.into() };
         Ok(reply::with_version(reply::json(200, &view)?, version))
     })
@@ -611,7 +626,7 @@ fn list_public_objections(
             items,
             rows,
             |row| [row.number.to_string()],
-            |row| PublicObjection::from(&row),
+            |row| PublicObjection::new(&row, None),
         );
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })

@@ -759,6 +759,12 @@ actions! {
             "looked.paper_sheet",
             ["查看签字的计票单", "Viewed the signed tally sheet"]
         ),
+        /// Somebody read a result with its exact areas. This is logged at most once an hour for
+        /// each person.
+        LookedAtExactResult => (
+            "looked.exact_result",
+            ["查看带精确面积的结果", "Viewed the result with exact areas"]
+        ),
         /// A member of the public raised an issue or objected to a named list.
         IssueRaised => ("issue.raised", ["议事厅收到问题或异议", "Issue received"]),
         IssueAddedTo => (

@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use yepiao_election::outcome::least_participation;
 use yepiao_election::weight::{Weight, checked_sum};
 use yepiao_store::voting::box_tick;
 use yepiao_store::voting::{paper, voter};
@@ -22,12 +21,11 @@ text_enum! {
 impl Coverage {
     /// Decides what a figure is worth if the boxes could hold `unseen` more votes.
     fn judge(poll: &Poll, known: Turnout, unseen: u64, has_entries: bool) -> Self {
-        let has_quorum = least_participation(known.entitled).within(known.took_part);
         let is_blind = poll.is_paper_only() && !has_entries;
 
         if unseen == 0 {
             Self::Complete
-        } else if !has_quorum && (is_blind || unseen > known.took_part.people) {
+        } else if !known.has_quorum() && (is_blind || unseen > known.took_part.people) {
             Self::Unknown
         } else {
             Self::Partial

@@ -1,6 +1,5 @@
 //! Tells the event feed when the public turnout first reaches the quorum.
 
-use yepiao_election::outcome::least_participation;
 use yepiao_store::voting::log;
 
 use crate::accounts::events::EventType;
@@ -14,8 +13,7 @@ pub fn check_changed_turnouts(ctx: &mut Context<'_>) -> Result<()> {
     let changed = std::mem::take(&mut ctx.touched.turnouts);
 
     for row in changed.into_values().filter(|row| !row.has_reached_quorum) {
-        let Turnout { took_part, entitled } = Turnout::from_row(&row)?;
-        if !least_participation(entitled).within(took_part) {
+        if !Turnout::from_row(&row)?.has_quorum() {
             continue;
         }
 

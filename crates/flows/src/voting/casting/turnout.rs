@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use jiff::civil::Date;
 use yepiao_election::log::leaf::{Entry, Leaf};
+use yepiao_election::outcome::least_participation;
 use yepiao_election::rules::{LiveTurnout, RuleSet};
 use yepiao_election::weight::Weight;
 use yepiao_store::Timestamp;
@@ -22,6 +23,8 @@ use crate::{CommunityAccess, Context, InternalError, OptionExt, Result, ResultEx
 
 /// Number of leaves or voters read per query.
 const BATCH_SIZE: i64 = 2000;
+/// The public turnout's area moves in steps of a twentieth of the roll.
+const AREA_STEPS: u64 = 20;
 
 /// The turnout by number of people and by area (in 0.01 m²).
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -48,6 +51,20 @@ impl Turnout {
         let (people, area) = entitled.or_inconsistent(&row.poll_id, "has no voter list")?;
 
         Ok(Self { took_part: to_weight(row.people, row.area)?, entitled: to_weight(people, area)? })
+    }
+
+    pub fn has_quorum(self) -> bool {
+        least_participation(self.entitled).within(self.took_part)
+    }
+
+    /// Rounds the participants' area down to 5% of the roll. Each increase of the exact area would
+    /// identify a flat, and so link it to the ballot that was logged at that time.
+    #[must_use]
+    pub fn with_rounded_area(self) -> Self {
+        let Self { took_part, entitled } = self;
+        let steps = took_part.area.saturating_mul(AREA_STEPS).checked_div(entitled.area);
+        let area = steps.unwrap_or(0).saturating_mul(entitled.area).div_ceil(AREA_STEPS);
+        Self { took_part: Weight { area, ..took_part }, entitled }
     }
 
     fn add(&mut self, area: u64, voted: bool) -> Result<()> {
@@ -249,4 +266,34 @@ fn first_vote_times(
     // Iterate in reverse, so that a credential's earliest vote is inserted last and stays in the
     // map.
     Ok(votes.into_values().rev().map(|(credential, time)| (credential.to_string(), time)).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn round(area: u64, entitled: u64) -> u64 {
+        let turnout = Turnout {
+            took_part: Weight { people: 1, area },
+            entitled: Weight { people: 9, area: entitled },
+        };
+        turnout.with_rounded_area().took_part.area
+    }
+
+    #[test]
+    fn rounds_the_area_down_to_a_twentieth_of_the_roll() {
+        let rounded = [0, 99, 100, 199, 1999, 2000].map(|area| round(area, 2000));
+        assert_eq!(rounded, [0, 0, 100, 100, 1900, 2000]);
+        assert_eq!(round(0, 0), 0);
+    }
+
+    #[test]
+    fn a_rounded_area_is_a_lower_bound_with_only_twenty_one_values() {
+        let entitled = 1237;
+        let mut values: Vec<u64> = (0..=entitled).map(|area| round(area, entitled)).collect();
+        assert!((0..).zip(&values).all(|(area, rounded)| *rounded <= area));
+
+        values.dedup();
+        assert_eq!(values.len(), 21);
+    }
 }

@@ -4,7 +4,7 @@
 /// long.
 pub(super) const MEASURED: &str = "
     audit_list claims_list claims_state claims_submit communities_list communities_show communities_show_retention
-    counting_certificate counting_how_far counting_keys counting_list counting_outcome
+    counting_certificate counting_how_far counting_keys counting_list counting_outcome counting_show_exact_result
     events_list_events
     imports_list imports_list_words issues_list_issues issues_list_public_issues issues_raise_issue issues_show_issue
     issues_show_public_issue lists_add_own_line lists_enter_line lists_list_lists lists_list_public_lists lists_list_scans

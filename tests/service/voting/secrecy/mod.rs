@@ -1,0 +1,4 @@
+//! Tests that the exact areas of a secret ballot reach only those who check the count.
+
+mod roles;
+mod turnout;
