@@ -13177,9 +13177,9 @@ paths:
       - papers
       summary: Download the scan of the tally sheet.
       description: |-
-        The download is recorded in the audit log. Canvassers have no access.
+        The download is recorded in the audit log. Access is limited as for `GET …/papers/totals`.
 
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+        **Roles:** `chair`, `supervisor`, `teller`, `auditor`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: papers_show_scan
@@ -13420,9 +13420,9 @@ paths:
       - papers
       summary: Get the tally sheet as a printable page.
       description: |-
-        The page has spaces for both tellers' signatures. Canvassers have no access.
+        The page has spaces for both tellers' signatures. Access is limited as for `GET …/papers/totals`.
 
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+        **Roles:** `chair`, `supervisor`, `teller`, `auditor`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: papers_print_sheet
@@ -13529,10 +13529,13 @@ paths:
       - papers
       summary: Get the totals on which both tellers agree.
       description: |-
-        The totals are printed on the tally sheet, which the tellers sign by hand. Canvassers have no
-        access.
+        The totals are printed on the tally sheet, which the tellers sign by hand.
 
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+        Exact areas can reveal a home's choice, so tellers have access only until the result is final.
+        Members have access only during a recount in which they have counted, or if the poll's figures
+        are public. `GET …/papers` says whether you have access.
+
+        **Roles:** `chair`, `supervisor`, `teller`, `auditor`, `office_staff`.
 
         **Read-only tokens:** accepted.
       operationId: papers_totals
@@ -14428,6 +14431,62 @@ paths:
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/result":
+    get:
+      tags:
+      - counting
+      summary: Get the result with its exact areas.
+      description: |-
+        Exact areas can reveal a home's choice in a secret ballot, so do not publish them. The access is
+        recorded in the audit log, at most once an hour for each person. The response is `410` once the
+        poll's record has been erased.
+
+        **Roles:** `chair`, `supervisor`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
+      operationId: counting_show_exact_result
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: original
+        in: query
+        description: |-
+          Set to `true` to get the version from before any recount or annulment. A result's state,
+          rulings and disclosure are always the current ones.
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          description: The result's full edition
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PollResult"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
         "429":
@@ -33016,6 +33075,10 @@ paths:
       tags:
       - counting
       summary: Get the result (tally) of a counted poll.
+      description: |-
+        A secret ballot's result has the `edition` `public`, whoever asks. For its exact areas, use
+        `GET /communities/{community}/polls/{poll}/result`. The edition is `full` if the ballots are
+        signed or posted, or if the poll was counted by version 0.7.0 or earlier.
       operationId: counting_outcome
       parameters:
       - name: poll
@@ -36106,7 +36169,7 @@ components:
         decision:
           $ref: "#/components/schemas/ObjectionDecision"
         disputed:
-          $ref: "#/components/schemas/Weights"
+          $ref: "#/components/schemas/DisputedVotes"
           description: |-
             How many people and how much area the objection could affect at most. Only for objections
             after the announcement.
@@ -36146,6 +36209,21 @@ components:
       - register
       - survey
       - contract
+    AreaRange:
+      type: object
+      description: The least and the most area that this many of the participants can own, in 0.01 m².
+      required:
+      - least
+      - most
+      properties:
+        least:
+          type: integer
+          format: int64
+          minimum: 0
+        most:
+          type: integer
+          format: int64
+          minimum: 0
     Assignment:
       type: object
       description: The buildings assigned to a canvasser.
@@ -36317,14 +36395,14 @@ components:
       - invalid
       properties:
         blank:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
         invalid:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
         total:
           $ref: "#/components/schemas/Votes"
           description: The total of all voters on the roll.
         valid:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
           description: Ballots with a valid answer, including abstentions (弃权).
     BirthMonth:
       type: object
@@ -37574,7 +37652,7 @@ components:
             format: int64
             minimum: 0
         took_part:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
         verdict:
           $ref: "#/components/schemas/MatterVerdict"
           description: |-
@@ -38120,7 +38198,7 @@ components:
           items:
             $ref: "#/components/schemas/CandidatesTied"
         took_part:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
         verdict:
           $ref: "#/components/schemas/CommitteeVerdict"
     CommitteeReadings:
@@ -38438,10 +38516,6 @@ components:
       - stage
       - trustees
       properties:
-        area_centi_m2:
-          type: integer
-          format: int64
-          description: The total area of the ballots in the sums, in 0.01 m².
         ballots:
           type: integer
           format: int64
@@ -38857,6 +38931,23 @@ components:
           description: The number of the objection that publishes the dispute. Missing until two people agree.
         serial:
           type: string
+    DisputedVotes:
+      type: object
+      description: The votes that an objection could affect.
+      required:
+      - people
+      properties:
+        area_centi_m2:
+          type: integer
+          format: int64
+          description: |-
+            Area in 0.01 m². It could identify a home, so only the chair and supervisors get it, on the
+            staff routes.
+          minimum: 0
+        people:
+          type: integer
+          format: int64
+          minimum: 0
     DocumentSeen:
       type: object
       description: A check of the nominee's identity document.
@@ -41227,6 +41318,15 @@ components:
       - new
       - open
       - closed
+    ItemAreaCheck:
+      type: string
+      description: |-
+        `implied` if the head counts prove the outcome, whichever participants are behind them.
+        Otherwise `attested`, and checking the area takes the full record. That is normal in a close
+        vote, so do not show it as a warning.
+      enum:
+      - implied
+      - attested
     ItemDecided:
       oneOf:
       - $ref: "#/components/schemas/TaggedCommitteeDecided"
@@ -42701,7 +42801,7 @@ components:
           $ref: "#/components/schemas/Standings"
           description: How the turnout compares with the required two thirds.
         took_part:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
         verdict:
           $ref: "#/components/schemas/MatterVerdict"
     MatterReadings:
@@ -46341,12 +46441,24 @@ components:
     OfAll:
       type: object
       description: Turnout of a whole poll.
+      required:
+      - area_is_rounded
       properties:
+        area_is_rounded:
+          type: boolean
+          description: |-
+            Whether the area in `took_part` is rounded down to a multiple of 5% of the roll. It is until
+            the last ballot has been logged, because each increase would identify a flat.
         coverage:
           $ref: "#/components/schemas/Coverage"
           description: |-
             Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
             be so many that `turnout` says little, and otherwise `partial`.
+        quorum_reached:
+          type: boolean
+          description: |-
+            Whether two thirds of the voters and of the area have taken part, judging by the exact
+            figures. It is missing whenever `turnout` is.
         turnout:
           $ref: "#/components/schemas/Turnout"
           description: The turnout so far. It is missing during voting if the rule set requires it to be hidden.
@@ -46690,16 +46802,16 @@ components:
       - both
       properties:
         both:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
         electronic:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
         name:
           type: string
           description: |-
             Either `favour`, `against` or `abstain`, or the name of a candidate or option as printed on
             the ballot.
         paper:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
     OrderDoubtKind:
       type: string
       enum:
@@ -48424,6 +48536,7 @@ components:
       - round
       - recount
       - entered
+      - may_see_totals
       - differences
       - agreed
       - begun_anew
@@ -48454,6 +48567,9 @@ components:
           description: |-
             The tellers who have entered totals in this round. The totals stay hidden until both tellers
             agree.
+        may_see_totals:
+          type: boolean
+          description: Whether the caller may get the totals, the tally sheet and its scan.
         method:
           $ref: "#/components/schemas/CountMethod"
           description: |-
@@ -49444,6 +49560,7 @@ components:
       - poll
       - title
       - state
+      - edition
       - counted_at
       - objections_unanswered
       - certificate_digest
@@ -49467,7 +49584,7 @@ components:
           description: What must happen before the result can become final.
         certificate_digest:
           type: string
-          description: SHA-256 of `certificate.jws`, as on the notice of the result.
+          description: SHA-256 of the public `certificate.jws`, as on the notice of the result.
         certified:
           $ref: "#/components/schemas/Certificate"
         comments_until:
@@ -49479,6 +49596,8 @@ components:
           $ref: "#/components/schemas/DateTime"
         disclosure:
           $ref: "#/components/schemas/ResultDisclosure"
+        edition:
+          $ref: "#/components/schemas/ResultEdition"
         headline_warning:
           $ref: "#/components/schemas/Words"
           description: |-
@@ -49515,7 +49634,7 @@ components:
           description: When the result was published (公示).
         record_digest:
           type: string
-          description: SHA-256 of the record. It changes after a correction or a new disclosure.
+          description: SHA-256 of the public record. It changes after a correction or a new disclosure.
         rulings:
           type: array
           items:
@@ -51066,6 +51185,14 @@ components:
           description: |-
             The sentences to show, each with its `level`. They leave out the rulings and the warnings
             about local law, which have their own fields.
+    ResultEdition:
+      type: string
+      description: |-
+        `public` has exact head counts and the verdicts, but no exact area for an answer, a channel or a
+        doubt, because that could reveal a home's choice. `full` has every figure.
+      enum:
+      - public
+      - full
     ResultItem:
       type: object
       description: What an item has decided. Its figures are at the same position in `certified.items`.
@@ -51073,6 +51200,9 @@ components:
       - status
       - winners
       properties:
+        area_check:
+          $ref: "#/components/schemas/ItemAreaCheck"
+          description: Present in the public edition.
         status:
           $ref: "#/components/schemas/CertifiedVerdict"
           description: |-
@@ -53148,10 +53278,12 @@ components:
         voters and by area.
       required:
       - people
-      - area
       properties:
         area:
           type: string
+          description: |-
+            The public edition has this only for the poll's whole turnout, because `exactly` would give
+            a total away.
         people:
           type: string
     StatedOwners:
@@ -53757,6 +53889,24 @@ components:
           description: Has no effect.
           deprecated: true
       additionalProperties: false
+    Tally:
+      type: object
+      description: A number of voters. Their area could reveal who they are, so it depends on the `edition`.
+      required:
+      - people
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: The exact area in 0.01 m². The public edition has it only for the poll's whole turnout.
+          minimum: 0
+        area_range:
+          $ref: "#/components/schemas/AreaRange"
+          description: Takes the place of `area` in the public edition, for an answer's total (`both`).
+        people:
+          type: integer
+          format: int64
+          minimum: 0
     Task:
       type: object
       description: A pending task.
@@ -54490,16 +54640,16 @@ components:
       - assisted
       properties:
         assisted:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
           description: Electronic votes that voters cast with the help of another person.
         electronic:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
           description: Votes from the voters' own devices.
         entitled:
           $ref: "#/components/schemas/Votes"
           description: All entitled voters.
         paper:
-          $ref: "#/components/schemas/Votes"
+          $ref: "#/components/schemas/Tally"
           description: Votes cast on paper ballots.
         took_part:
           $ref: "#/components/schemas/Votes"
