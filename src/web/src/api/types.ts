@@ -3995,9 +3995,9 @@ export interface paths {
         };
         /**
          * Download the scan of the tally sheet.
-         * @description The download is recorded in the audit log. Canvassers have no access.
+         * @description The download is recorded in the audit log. Access is limited as for `GET …/papers/totals`.
          *
-         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *     **Roles:** `chair`, `supervisor`, `teller`, `auditor`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
@@ -4080,9 +4080,9 @@ export interface paths {
         };
         /**
          * Get the tally sheet as a printable page.
-         * @description The page has spaces for both tellers' signatures. Canvassers have no access.
+         * @description The page has spaces for both tellers' signatures. Access is limited as for `GET …/papers/totals`.
          *
-         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *     **Roles:** `chair`, `supervisor`, `teller`, `auditor`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
@@ -4130,10 +4130,13 @@ export interface paths {
         };
         /**
          * Get the totals on which both tellers agree.
-         * @description The totals are printed on the tally sheet, which the tellers sign by hand. Canvassers have no
-         *     access.
+         * @description The totals are printed on the tally sheet, which the tellers sign by hand.
          *
-         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *     Exact areas can reveal a home's choice, so tellers have access only until the result is final.
+         *     Members have access only during a recount in which they have counted, or if the poll's figures
+         *     are public. `GET …/papers` says whether you have access.
+         *
+         *     **Roles:** `chair`, `supervisor`, `teller`, `auditor`, `office_staff`.
          *
          *     **Read-only tokens:** accepted.
          */
@@ -4296,6 +4299,32 @@ export interface paths {
          *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_remind_stair"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/result": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the result with its exact areas.
+         * @description Exact areas can reveal a home's choice in a secret ballot, so do not publish them. The access is
+         *     recorded in the audit log, at most once an hour for each person. The response is `410` once the
+         *     poll's record has been erased.
+         *
+         *     **Roles:** `chair`, `supervisor`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        get: operations["counting_show_exact_result"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -4527,32 +4556,6 @@ export interface paths {
          *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_create_run_off"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/communities/{community}/polls/{poll}/secrecy": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /**
-         * Estimate how much the totals reveal about individual choices.
-         * @description The response contains only counts of voters, never an area or an address. The figures for paper
-         *     ballots are available once two tellers agree, and those for electronic ballots once the poll is
-         *     counted. Canvassers have no access.
-         *
-         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
-         *
-         *     **Read-only tokens:** accepted.
-         */
-        get: operations["counting_show_secrecy"];
-        put?: never;
-        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -10333,7 +10336,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the result (tally) of a counted poll. */
+        /**
+         * Get the result (tally) of a counted poll.
+         * @description A secret ballot's result has the `edition` `public`, whoever asks. For its exact areas, use
+         *     `GET /communities/{community}/polls/{poll}/result`. The edition is `full` if the ballots are
+         *     signed or posted, or if the poll was counted by version 0.7.0 or earlier.
+         */
         get: operations["counting_outcome"];
         put?: never;
         post?: never;
@@ -11545,7 +11553,7 @@ export interface components {
              * @description How many people and how much area the objection could affect at most. Only for objections
              *     after the announcement.
              */
-            disputed?: components["schemas"]["Weights"];
+            disputed?: components["schemas"]["DisputedVotes"];
             /** @description A summary of the objection. */
             summary: string;
             text: string;
@@ -11563,6 +11571,13 @@ export interface components {
         };
         /** @enum {string} */
         AreaBasis: "register" | "survey" | "contract";
+        /** @description The least and the most area that this many of the participants can own, in 0.01 m². */
+        AreaRange: {
+            /** Format: int64 */
+            least: number;
+            /** Format: int64 */
+            most: number;
+        };
         /** @description The buildings assigned to a canvasser. */
         Assignment: {
             buildings: string[];
@@ -11627,12 +11642,12 @@ export interface components {
         BallotLaw: "secret" | "signed";
         /** @description The number of valid, blank and invalid ballots. */
         BallotsIn: {
-            blank: components["schemas"]["Votes"];
-            invalid: components["schemas"]["Votes"];
+            blank: components["schemas"]["Tally"];
+            invalid: components["schemas"]["Tally"];
             /** @description The total of all voters on the roll. */
             total: components["schemas"]["Votes"];
             /** @description Ballots with a valid answer, including abstentions (弃权). */
-            valid: components["schemas"]["Votes"];
+            valid: components["schemas"]["Tally"];
         };
         /** @description Year and month of birth. */
         BirthMonth: {
@@ -12316,7 +12331,7 @@ export interface components {
             /** @description How the turnout compares with the required two thirds. */
             participation: components["schemas"]["Standings"];
             run_off: number[];
-            took_part: components["schemas"]["Votes"];
+            took_part: components["schemas"]["Tally"];
             /**
              * @description `carried` if an option has the required majority, or `rejected` if the owners turned them
              *     all down.
@@ -12615,7 +12630,7 @@ export interface components {
             /** @description How the turnout compares with the required two thirds. */
             participation: components["schemas"]["Standings"];
             ties: components["schemas"]["CandidatesTied"][];
-            took_part: components["schemas"]["Votes"];
+            took_part: components["schemas"]["Tally"];
             verdict: components["schemas"]["CommitteeVerdict"];
         };
         /** @description The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule. */
@@ -12776,11 +12791,6 @@ export interface components {
         };
         /** @description The progress of a count, including each trustee's status. */
         CountShown: {
-            /**
-             * Format: int64
-             * @description The total area of the ballots in the sums, in 0.01 m².
-             */
-            area_centi_m2?: number;
             /**
              * Format: int64
              * @description Number of ballots in the sums.
@@ -13015,6 +13025,17 @@ export interface components {
              */
             objection?: number;
             serial: string;
+        };
+        /** @description The votes that an objection could affect. */
+        DisputedVotes: {
+            /**
+             * Format: int64
+             * @description Area in 0.01 m². It could identify a home, so only the chair and supervisors get it, on the
+             *     staff routes.
+             */
+            area_centi_m2?: number;
+            /** Format: int64 */
+            people: number;
         };
         /** @description A check of the nominee's identity document. */
         DocumentSeen: {
@@ -13443,20 +13464,6 @@ export interface components {
             representative?: string;
             /** @description The flat on the slip. */
             unit: components["schemas"]["Address"];
-        };
-        /** @description A group of voters whose votes are added up into one total. */
-        ExposedVoters: {
-            /**
-             * Format: int64
-             * @description The minimum number of voters whose choice can be derived from the totals. There may be more,
-             *     so 0 does not guarantee secrecy. Present only for `electronic` and `paper`, once their
-             *     totals are known.
-             */
-            exposed?: number;
-            /** @description Whether there are 1 to 199 voters. The totals of such a small group often reveal choices. */
-            few: boolean;
-            /** Format: int64 */
-            voters: number;
         };
         /** @description A whole building, or one of its stairwells. */
         ExtentPart: {
@@ -14234,6 +14241,13 @@ export interface components {
         };
         /** @enum {string} */
         IssueState: "new" | "open" | "closed";
+        /**
+         * @description `implied` if the head counts prove the outcome, whichever participants are behind them.
+         *     Otherwise `attested`, and checking the area takes the full record. That is normal in a close
+         *     vote, so do not show it as a warning.
+         * @enum {string}
+         */
+        ItemAreaCheck: "implied" | "attested";
         /** @description The result of one question on the ballot. */
         ItemDecided: components["schemas"]["TaggedCommitteeDecided"] | components["schemas"]["TaggedMatterDecided"] | components["schemas"]["TaggedChoiceDecided"];
         /**
@@ -15049,7 +15063,7 @@ export interface components {
             approval: components["schemas"]["ApprovalReached"];
             /** @description How the turnout compares with the required two thirds. */
             participation: components["schemas"]["Standings"];
-            took_part: components["schemas"]["Votes"];
+            took_part: components["schemas"]["Tally"];
             verdict: components["schemas"]["MatterVerdict"];
         };
         /** @description The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule. */
@@ -16993,10 +17007,20 @@ export interface components {
         /** @description Turnout of a whole poll. */
         OfAll: {
             /**
+             * @description Whether the area in `took_part` is rounded down to a multiple of 5% of the roll. It is until
+             *     the last ballot has been logged, because each increase would identify a flat.
+             */
+            area_is_rounded: boolean;
+            /**
              * @description Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
              *     be so many that `turnout` says little, and otherwise `partial`.
              */
             coverage?: components["schemas"]["Coverage"];
+            /**
+             * @description Whether two thirds of the voters and of the area have taken part, judging by the exact
+             *     figures. It is missing whenever `turnout` is.
+             */
+            quorum_reached?: boolean;
             /** @description The turnout so far. It is missing during voting if the rule set requires it to be hidden. */
             turnout?: components["schemas"]["Turnout"];
         };
@@ -17174,14 +17198,14 @@ export interface components {
         };
         /** @description Votes for one answer, by how they were cast. */
         OptionCounted: {
-            both: components["schemas"]["Votes"];
-            electronic: components["schemas"]["Votes"];
+            both: components["schemas"]["Tally"];
+            electronic: components["schemas"]["Tally"];
             /**
              * @description Either `favour`, `against` or `abstain`, or the name of a candidate or option as printed on
              *     the ballot.
              */
             name: string;
-            paper: components["schemas"]["Votes"];
+            paper: components["schemas"]["Tally"];
         };
         /** @enum {string} */
         OrderDoubtKind: "unknown_character" | "unknown_sequence" | "same_strokes" | "same_name";
@@ -18053,8 +18077,6 @@ export interface components {
         /** @description The totals on which two tellers agree. */
         PaperTotals: {
             balance: components["schemas"]["PaperBalance"];
-            /** @description Whether comparing a recount's totals with the first sheet would reveal somebody's vote. */
-            difference_shows_choices: boolean;
             questions: components["schemas"]["PaperCounted"][];
             tellers: components["schemas"]["PaperTeller"][];
         };
@@ -18096,6 +18118,8 @@ export interface components {
              *     agree.
              */
             entered: components["schemas"]["PaperTeller"][];
+            /** @description Whether the caller may get the totals, the tally sheet and its scan. */
+            may_see_totals: boolean;
             /**
              * @description How this round is counted, once somebody has entered totals. It is `read_aloud` if either
              *     teller said so.
@@ -18140,8 +18164,6 @@ export interface components {
              *     keep them sealed and count them as void. Missing if there are none.
              */
             set_aside?: string[];
-            /** @description Whether so few people voted on paper that the totals may reveal a choice. */
-            shows_choices: boolean;
         };
         /** @description Issued paper ballots. */
         PapersIssued: {
@@ -18696,7 +18718,7 @@ export interface components {
             annulled: number[];
             /** @description What must happen before the result can become final. */
             awaiting?: components["schemas"]["Awaited"];
-            /** @description SHA-256 of `certificate.jws`, as on the notice of the result. */
+            /** @description SHA-256 of the public `certificate.jws`, as on the notice of the result. */
             certificate_digest: string;
             certified: components["schemas"]["Certificate"];
             /**
@@ -18706,6 +18728,7 @@ export interface components {
             comments_until?: components["schemas"]["DateTime"];
             counted_at: components["schemas"]["DateTime"];
             disclosure: components["schemas"]["ResultDisclosure"];
+            edition: components["schemas"]["ResultEdition"];
             /**
              * @description The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
              *     poll valid. Present if the disclosure's `level` is `warning`.
@@ -18734,7 +18757,7 @@ export interface components {
             poll: string;
             /** @description When the result was published (公示). */
             published_at?: components["schemas"]["DateTime"];
-            /** @description SHA-256 of the record. It changes after a correction or a new disclosure. */
+            /** @description SHA-256 of the public record. It changes after a correction or a new disclosure. */
             record_digest: string;
             /** @description The rulings on this result, oldest first. An order that is still `proposed` has no effect. */
             rulings: components["schemas"]["ResultRuling"][];
@@ -19634,8 +19657,16 @@ export interface components {
              */
             lines: components["schemas"]["ResultRemark"][];
         };
+        /**
+         * @description `public` has exact head counts and the verdicts, but no exact area for an answer, a channel or a
+         *     doubt, because that could reveal a home's choice. `full` has every figure.
+         * @enum {string}
+         */
+        ResultEdition: "public" | "full";
         /** @description What an item has decided. Its figures are at the same position in `certified.items`. */
         ResultItem: {
+            /** @description Present in the public edition. */
+            area_check?: components["schemas"]["ItemAreaCheck"];
             /**
              * @description `annulled`, or else the item's verdict. While it is `tied`, `winners` is incomplete. Drawing
              *     lots adds the remaining winners and makes it `complete`. A re-vote has its own result.
@@ -19823,12 +19854,6 @@ export interface components {
         };
         /** @description All stairwells. */
         RollStairs: {
-            /**
-             * Format: int64
-             * @description A poll with fewer voters than this gets a warning, because its totals can reveal individual
-             *     choices.
-             */
-            few_voters: number;
             items: components["schemas"]["RollStair"][];
         };
         /** @description A unit. */
@@ -20208,20 +20233,6 @@ export interface components {
          * @enum {string}
          */
         SecondVerdict: "approve" | "decline";
-        /** @description How much the totals of a poll can reveal about individual choices. */
-        Secrecy: {
-            /** @description Voters with a counted electronic ballot. */
-            electronic: components["schemas"]["ExposedVoters"];
-            /** @description All voters who are entitled to vote. Their number is 0 until the voter list is frozen. */
-            entitled: components["schemas"]["ExposedVoters"];
-            /** @description Voters with a counted paper ballot. */
-            paper: components["schemas"]["ExposedVoters"];
-            /**
-             * Format: int64
-             * @description The number of voters whose area differs from that of every other voter.
-             */
-            unique_areas: number;
-        };
         /** @description A person identified by a real-name service. */
         SeenPerson: {
             /** @description The last four characters of the ID number. */
@@ -20783,7 +20794,11 @@ export interface components {
          *     voters and by area.
          */
         Standings: {
-            area: string;
+            /**
+             * @description The public edition has this only for the poll's whole turnout, because `exactly` would give
+             *     a total away.
+             */
+            area?: string;
             people: string;
         };
         /**
@@ -20877,7 +20892,7 @@ export interface components {
             /**
              * @description `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
              *     `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
-             *     `namesakes_unanswered`, `few_voters`, `long_holiday`, `holidays_missing`,
+             *     `namesakes_unanswered`, `long_holiday`, `holidays_missing`,
              *     `unsupported_place`, `committee_size`, `platform_not_counted`, `choices_to_post`,
              *     `partial_result`, `rules_not_adopted`,
              *     `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,
@@ -21113,6 +21128,18 @@ export interface components {
              * @description Has no effect.
              */
             require_heirs?: boolean | null;
+        };
+        /** @description A number of voters. Their area could reveal who they are, so it depends on the `edition`. */
+        Tally: {
+            /**
+             * Format: int64
+             * @description The exact area in 0.01 m². The public edition has it only for the poll's whole turnout.
+             */
+            area?: number;
+            /** @description Takes the place of `area` in the public edition, for an answer's total (`both`). */
+            area_range?: components["schemas"]["AreaRange"];
+            /** Format: int64 */
+            people: number;
         };
         /** @description A pending task. */
         Task: {
@@ -21513,13 +21540,13 @@ export interface components {
         /** @description The turnout of a poll. */
         TookPart: {
             /** @description Electronic votes that voters cast with the help of another person. */
-            assisted: components["schemas"]["Votes"];
+            assisted: components["schemas"]["Tally"];
             /** @description Votes from the voters' own devices. */
-            electronic: components["schemas"]["Votes"];
+            electronic: components["schemas"]["Tally"];
             /** @description All entitled voters. */
             entitled: components["schemas"]["Votes"];
             /** @description Votes cast on paper ballots. */
-            paper: components["schemas"]["Votes"];
+            paper: components["schemas"]["Tally"];
             /** @description All participants. */
             took_part: components["schemas"]["Votes"];
         };
@@ -32272,6 +32299,44 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    counting_show_exact_result: {
+        parameters: {
+            query?: {
+                /**
+                 * @description Set to `true` to get the version from before any recount or annulment. A result's state,
+                 *     rulings and disclosure are always the current ones.
+                 */
+                original?: boolean;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The result's full edition */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PollResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     polls_begin_revote: {
         parameters: {
             query?: never;
@@ -33146,36 +33211,6 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
-    counting_show_secrecy: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The numbers */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Secrecy"];
-                };
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
