@@ -33,8 +33,9 @@ pub struct Statement<'a> {
     pub phi: &'a str,
     /// hP: digest of the EncryptedTally event's JSON in `people.bel`.
     pub people: Digest,
-    /// hA: digest of the EncryptedTally event's JSON in `area.bel`.
-    pub area: Digest,
+    /// hA: digest of the EncryptedTally event's JSON in `area.bel`. It is `None` in the proof for
+    /// the people's tally alone, which a public record has.
+    pub area: Option<Digest>,
     /// The trustee's one-based number in the full trustee list.
     pub owner: usize,
     /// The key X: a single trustee's public key, or a joint-key member's verification key.
@@ -82,7 +83,10 @@ impl Statement<'_> {
         let Self { phi, people, area, owner, .. } = self;
         let key = self.key.encode();
         let count = self.pairs.len();
-        let head = format!("yepiao/decrypt/v1|{phi}|{people}|{area}|{owner}|{key}|{count}|");
+        let head = match area {
+            Some(area) => format!("yepiao/decrypt/v1|{phi}|{people}|{area}|{owner}|{key}|{count}|"),
+            None => format!("yepiao/decrypt-people/v1|{phi}|{people}|{owner}|{key}|{count}|"),
+        };
         let digest = Digest::of_parts(&[head.as_bytes(), texts.join(",").as_bytes()]);
 
         let weight = |i| {
@@ -115,8 +119,14 @@ mod tests {
         let pairs: Vec<_> = (5..9).map(|n| (point(n), point(n).times(&x))).collect();
         let people = Digest::of(b"people");
         let area = Digest::of(b"area");
-        let statement =
-            Statement { phi: "phi", people, area, owner: 2, key: point(1234), pairs: &pairs };
+        let statement = Statement {
+            phi: "phi",
+            people,
+            area: Some(area),
+            owner: 2,
+            key: point(1234),
+            pairs: &pairs,
+        };
         let proof = statement.prove(&x, &Zeroizing::new(Scalar::from(99)));
         assert!(statement.verify(&proof));
 
@@ -131,7 +141,8 @@ mod tests {
         let with_pairs = |pairs| Statement { pairs, ..statement };
         for (other, why) in [
             (Statement { phi: "psi", ..statement }, "phi"),
-            (Statement { people: area, area: people, ..statement }, "tallies exchanged"),
+            (Statement { people: area, area: Some(people), ..statement }, "tallies exchanged"),
+            (Statement { area: None, ..statement }, "people alone"),
             (Statement { owner: 3, ..statement }, "owner"),
             (Statement { key: point(1235), ..statement }, "key"),
             (with_pairs(&exchanged), "order"),

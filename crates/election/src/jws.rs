@@ -26,7 +26,7 @@ use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_crypto::hash::Digest;
 
 use super::jcs::{from_jcs, to_jcs};
-use super::json::JsonFault;
+use super::json::{JsonFault, shape_fault};
 
 /// Length of a signature in base64url.
 const SIGNATURE_BASE64_LEN: usize = 86;
@@ -176,7 +176,23 @@ pub fn open<T: Serialize + DeserializeOwned>(
     key: &VerifyingKey,
     bytes: &[u8],
 ) -> Result<T, JwsFault> {
-    Ok(from_jcs(&payload(purpose, key, bytes)?)?)
+    open_as(purpose.into(), key, bytes)
+}
+
+pub(crate) fn open_as<T: Serialize + DeserializeOwned>(
+    format: Format,
+    key: &VerifyingKey,
+    bytes: &[u8],
+) -> Result<T, JwsFault> {
+    Ok(from_jcs(&payload(format, key, bytes)?)?)
+}
+
+/// Parses a document's payload without checking its signature.
+pub(crate) fn read<T: DeserializeOwned>(document: &str) -> Result<T, JwsFault> {
+    let payload = document.split('.').nth(1).ok_or(JwsFault::Parts)?;
+    let payload =
+        URL_SAFE_NO_PAD.decode(payload).map_err(|_| JwsFault::Base64 { part: "payload" })?;
+    serde_json::from_slice(&payload).map_err(|_| shape_fault::<T>(&payload).into())
 }
 
 /// Verifies a document's purpose and signature, and returns its raw payload.

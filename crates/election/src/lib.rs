@@ -15,6 +15,7 @@
 //! | the vote | [`ballot`], [`log`], [`channels`] (how each vote was cast), [`paper`], [`strike`] (candidates who withdrew or may not serve) |
 //! | the count | [`ballot_box`], [`tally`], [`strong`], [`outcome`] (民法典 278), [`certificate`] |
 //! | after the count | `disclosure` (what could change the result), `ruling` (recounts and annulments) |
+//! | the public edition | [`head_counts`], [`area_bounds`], [`certificate::public`] |
 //! | the files | [`archive`] (`.bel`, for every Belenios program), [`record`] (`record.zip`, everything) |
 //! | the checks | [`audit`] (one archive), [`record::audit()`] (the whole record) |
 //! | consultations and the notice board | `evidence` (`evidence.zip`, with its count and its audit) |
@@ -27,6 +28,7 @@
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 
 pub mod archive;
+pub mod area_bounds;
 pub mod audit;
 pub mod ballot;
 pub mod ballot_box;
@@ -43,6 +45,7 @@ pub mod envelope;
 #[cfg_attr(not(feature = "service"), allow(dead_code))]
 pub mod evidence;
 pub mod extract;
+pub mod head_counts;
 pub mod jcs;
 pub mod json;
 pub mod jws;

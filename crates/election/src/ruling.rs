@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use yepiao_crypto::ed25519::SigningKey;
+use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_crypto::hash::Digest;
 
 use crate::certificate::{CountedItem, DecideFault, Decision, Totals};
@@ -128,6 +128,7 @@ impl Correction {
         basis: &Basis<'_>,
         original: &Decision,
         rulings: &[Ruling],
+        open_sheet: fn(&[u8], &VerifyingKey) -> Result<Sheet, JwsFault>,
     ) -> Result<Self, RulingError> {
         let (last, earlier) = rulings.split_last().ok_or(RulingError::Count)?;
         if rulings.len() > MAX_RULINGS {
@@ -135,7 +136,11 @@ impl Correction {
         }
         last.check(earlier, basis.agenda.items.len())?;
 
-        let sheet = find_current_sheet(basis, rulings)?;
+        let sheet = match find_last_recount(rulings) {
+            Some(sheet) => open_sheet(sheet.as_bytes(), &basis.opening.keys.paper)
+                .map_err(RulingError::Sheet)?,
+            None => basis.sheet.clone(),
+        };
         let totals = Totals {
             questions: &basis.election.parameters().questions,
             participation: &original.participation,
@@ -202,14 +207,11 @@ fn is_revoked(rulings: &[Ruling], position: usize) -> bool {
     rulings.iter().any(|later| later.remedy == Remedy::Revoke { ruling: position })
 }
 
-fn find_current_sheet(basis: &Basis<'_>, rulings: &[Ruling]) -> Result<Sheet, RulingError> {
-    for ruling in rulings.iter().rev() {
-        if let Remedy::Recount { sheet } = &ruling.remedy {
-            return Sheet::open(sheet.as_bytes(), &basis.opening.keys.paper)
-                .map_err(RulingError::Sheet);
-        }
-    }
-    Ok(basis.sheet.clone())
+fn find_last_recount(rulings: &[Ruling]) -> Option<&str> {
+    rulings.iter().rev().find_map(|ruling| match &ruling.remedy {
+        Remedy::Recount { sheet } => Some(sheet.as_str()),
+        _ => None,
+    })
 }
 
 /// Checks the last of the `rulings` and signs the certificate that follows from it. The caller
@@ -224,7 +226,7 @@ pub fn certify(
         jws::open(Purpose::Certificate, &key.verifying_key(), first.superseded.as_bytes())
             .map_err(RulingError::Superseded)?;
 
-    let correction = Correction::of(basis, &original, rulings)?;
+    let correction = Correction::of(basis, &original, rulings, Sheet::open)?;
     Ok(jws::sign(Purpose::Certificate, key, &correction)?)
 }
 

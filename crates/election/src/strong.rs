@@ -49,8 +49,8 @@ pub struct Decryption<'a> {
     pub key: Point,
     /// `people.bel`.
     pub people: Side<'a>,
-    /// `area.bel`.
-    pub area: Side<'a>,
+    /// `area.bel`, or `None` for the proof that a public record has.
+    pub area: Option<Side<'a>>,
 }
 
 /// Why a strong proof is rejected or cannot be created.
@@ -117,13 +117,21 @@ impl Decryption<'_> {
 
     fn statement<'s>(&'s self, pairs: &'s [(Point, Point)]) -> Statement<'s> {
         let Self { phi, owner, key, people, area } = *self;
-        Statement { phi, people: people.event, area: area.event, owner, key, pairs }
+        Statement {
+            phi,
+            people: people.event,
+            area: area.map(|area| area.event),
+            owner,
+            key,
+            pairs,
+        }
     }
 
     /// `(α_i, f_i)`, the people's tally first.
     fn pairs(&self) -> Result<Vec<(Point, Point)>, StrongFault> {
         let mut pairs = Vec::new();
-        for (archive, side) in [("people", self.people), ("area", self.area)] {
+        let area = self.area.map(|area| ("area", area));
+        for (archive, side) in std::iter::once(("people", self.people)).chain(area) {
             let factors = &side.share.decryption_factors;
             if !factors.iter().map(Vec::len).eq(side.tally.iter().map(Vec::len)) {
                 return Err(StrongFault::Shape { archive });

@@ -14,7 +14,7 @@ mod report;
 mod run;
 
 pub use report::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
-pub(crate) use run::{AuditedArchive, audit_pair};
+pub(crate) use run::{AuditedArchive, audit_alone, audit_pair};
 pub use run::{Progress, audit};
 
 /// An audit check. The variants are in report order.

@@ -41,6 +41,22 @@ pub struct Progress {
 
 /// Audits an archive from its first byte to its last.
 pub fn audit<R: Read + Send>(input: R, progress: &mut dyn FnMut(Progress)) -> Report {
+    run(input, Solving::Yes, progress).report
+}
+
+/// Audits `people.bel` in a record that has no other archive.
+pub(crate) fn audit_alone<R: Read + Send>(
+    input: R,
+    progress: &mut dyn FnMut(Progress),
+) -> AuditedArchive {
+    run(input, Solving::No, progress)
+}
+
+fn run<R: Read + Send>(
+    input: R,
+    solving: Solving,
+    progress: &mut dyn FnMut(Progress),
+) -> AuditedArchive {
     let mut reader = Reader::new(input);
     let mut audit = Audit::default();
 
@@ -54,7 +70,7 @@ pub fn audit<R: Read + Send>(input: R, progress: &mut dyn FnMut(Progress)) -> Re
         chunk = next;
     }
 
-    audit.close(&reader, Solving::Yes).report
+    audit.close(&reader, solving)
 }
 
 /// Audits two archives that should hold the same ballots, `people.bel` first. A ballot that both

@@ -15,6 +15,7 @@ mod decide;
 mod decision;
 mod first_words;
 mod items;
+pub mod public;
 mod second_tally;
 mod standing;
 #[cfg(test)]
@@ -22,8 +23,6 @@ mod tests;
 
 use std::collections::BTreeMap;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 pub use compare::Difference;
 pub use content::{
     Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals,
@@ -42,12 +41,12 @@ use yepiao_crypto::hash::Digest;
 
 use crate::channels::turnout::Participation;
 use crate::jcs::{from_jcs, to_jcs};
-use crate::json::{JsonFault, shape_fault};
+use crate::json::JsonFault;
 use crate::jws::{self, JwsFault, Purpose};
 use crate::log::opening::Opening;
 use crate::log::replay::History;
 use crate::outcome::{Language, scope_sentence};
-use crate::package::{Agenda, extent_label};
+use crate::package::{Agenda, Part, extent_label};
 use crate::paper::Sheet;
 use crate::parameters::Election;
 use crate::roll;
@@ -114,6 +113,15 @@ pub enum CertificateFault {
     /// The masked roll's totals differ from those of the credential lists.
     #[error("the roll's totals do not match the credential lists")]
     Roll,
+    /// A head count is greater than the turnout.
+    #[error("a head count exceeds the turnout")]
+    Turnout,
+    /// A public certificate states an outcome that its head counts rule out.
+    #[error("items[{item}]: no areas within the ranges give this outcome")]
+    Impossible {
+        /// Position of the item.
+        item: usize,
+    },
     /// The totals are inconsistent with the agenda items.
     #[error("{0}")]
     Decide(#[from] DecideFault),
@@ -222,10 +230,7 @@ impl Decision {
 
     /// Reads a certificate from the service's own storage, without checking its signature.
     pub fn read(certificate: &str) -> Result<Self, JwsFault> {
-        let payload = certificate.split('.').nth(1).ok_or(JwsFault::Parts)?;
-        let payload =
-            URL_SAFE_NO_PAD.decode(payload).map_err(|_| JwsFault::Base64 { part: "payload" })?;
-        serde_json::from_slice(&payload).map_err(|_| shape_fault::<Self>(&payload).into())
+        jws::read(certificate)
     }
 
     /// Decides the same poll again with other totals.
@@ -241,10 +246,7 @@ impl Decision {
 
     /// Repeats a limited scope in each item, because its sentences may be quoted on their own.
     fn with_scope_sentences(mut self) -> Self {
-        if !self.extent.is_empty() {
-            let describe = |language| scope_sentence(language, &extent_label(&self.extent));
-            let sentence =
-                Sentence { zh: describe(Language::Chinese), en: describe(Language::English) };
+        if let Some(sentence) = describe_scope(&self.extent) {
             for item in &mut self.items {
                 item.sentences_mut().insert(0, sentence.clone());
             }
@@ -265,6 +267,12 @@ impl Decision {
             .and_then(|certificate| first_words::with_legacy_wording(&certificate));
         find_differences(bytes, key, self, legacy).unwrap_or_else(|fault| vec![fault])
     }
+}
+
+fn describe_scope(extent: &[Part]) -> Option<Sentence> {
+    let describe = |language| scope_sentence(language, &extent_label(extent));
+    (!extent.is_empty())
+        .then(|| Sentence { zh: describe(Language::Chinese), en: describe(Language::English) })
 }
 
 impl Certificate {

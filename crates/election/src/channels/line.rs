@@ -97,6 +97,9 @@ pub enum LineProblem {
     /// A witness or a helper is not named.
     #[error("attested_by: at least one name is required")]
     NotAttested,
+    /// A public line names a witness.
+    #[error("attested_by: not allowed in a record of this format")]
+    NotPublic,
     /// There are too many names, or a name is repeated, empty, too long or contains control
     /// characters.
     #[error(
@@ -114,10 +117,17 @@ pub(crate) fn is_plain_name(name: &str) -> bool {
 }
 
 impl Line {
+    fn check_time(&self) -> Result<(), LineProblem> {
+        if minute(self.time) == self.time { Ok(()) } else { Err(LineProblem::Minute) }
+    }
+
+    fn check_public(&self) -> Result<(), LineProblem> {
+        self.check_time()?;
+        if self.attested_by.is_empty() { Ok(()) } else { Err(LineProblem::NotPublic) }
+    }
+
     fn check(&self) -> Result<(), LineProblem> {
-        if minute(self.time) != self.time {
-            return Err(LineProblem::Minute);
-        }
+        self.check_time()?;
 
         let names = &self.attested_by;
         let needs_witness =
@@ -140,6 +150,23 @@ impl Line {
 
 /// Reads `ballots.jsonl`. Stops at the first fault.
 pub fn parse(bytes: &[u8]) -> Result<Vec<Line>, LineFault> {
+    read(bytes, Line::check)
+}
+
+/// Reads `ballots.jsonl` in a record of version 4, where it has no witnesses.
+pub fn parse_public(bytes: &[u8]) -> Result<Vec<Line>, LineFault> {
+    read(bytes, Line::check_public)
+}
+
+/// Checks lines whose witnesses came from another file.
+pub(crate) fn check_all(lines: &[Line]) -> Result<(), LineFault> {
+    let mut lines = (1..).zip(lines);
+    lines.try_for_each(|(line, one)| one.check().map_err(|problem| LineFault { line, problem }))
+}
+
+type Check = fn(&Line) -> Result<(), LineProblem>;
+
+fn read(bytes: &[u8], check: Check) -> Result<Vec<Line>, LineFault> {
     let mut lines: Vec<Line> = Vec::new();
     for (number, text) in (1..).zip(bytes.split_inclusive(|byte| *byte == b'\n')) {
         let fault = |problem| LineFault { line: number, problem };
@@ -149,7 +176,7 @@ pub fn parse(bytes: &[u8]) -> Result<Vec<Line>, LineFault> {
 
         let text = text.strip_suffix(b"\n").ok_or(fault(LineProblem::NoEnd))?;
         let line: Line = from_jcs(text).map_err(|json| fault(json.into()))?;
-        line.check().map_err(fault)?;
+        check(&line).map_err(fault)?;
         if lines.last().is_some_and(|last| last.index >= line.index) {
             return Err(fault(LineProblem::Order(line.index)));
         }
@@ -160,11 +187,21 @@ pub fn parse(bytes: &[u8]) -> Result<Vec<Line>, LineFault> {
 
 /// Serialises `ballots.jsonl`, applying the same validation as [`parse`].
 pub fn to_bytes(lines: &[Line]) -> Result<Vec<u8>, LineFault> {
+    write(lines, Line::check)
+}
+
+/// Serialises `ballots.jsonl` for a record of version 4, leaving out the witnesses.
+pub fn to_public_bytes(lines: &[Line]) -> Result<Vec<u8>, LineFault> {
+    let lines = lines.iter().map(|line| Line { attested_by: Vec::new(), ..*line });
+    write(&lines.collect::<Vec<_>>(), Line::check_public)
+}
+
+fn write(lines: &[Line], check: Check) -> Result<Vec<u8>, LineFault> {
     let mut bytes = Vec::new();
     let mut last = None;
     for (number, line) in (1..).zip(lines) {
         let fault = |problem| LineFault { line: number, problem };
-        line.check().map_err(fault)?;
+        check(line).map_err(fault)?;
         if last.is_some_and(|last| last >= line.index) {
             return Err(fault(LineProblem::Order(line.index)));
         }

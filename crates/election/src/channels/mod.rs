@@ -9,6 +9,7 @@
 
 pub mod check;
 pub mod line;
+pub mod public_turnout;
 #[cfg(test)]
 mod tests;
 pub mod turnout;

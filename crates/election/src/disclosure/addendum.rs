@@ -7,6 +7,7 @@ use yepiao_crypto::hash::Digest;
 
 use super::Returned;
 use super::sentences::{append_reason, format_count, format_weight, join_names};
+use crate::head_counts::Edition;
 use crate::jcs::from_jcs;
 use crate::json::JsonFault;
 use crate::language::Text;
@@ -134,11 +135,11 @@ impl Addendum {
         }
     }
 
-    pub fn describe(&self, returned: Returned) -> Text<String> {
-        self.summarize(returned).map(|text| text.replace('\n', " "))
+    pub fn describe(&self, returned: Returned, edition: Edition) -> Text<String> {
+        self.summarize(returned, edition).map(|text| text.replace('\n', " "))
     }
 
-    fn summarize(&self, returned: Returned) -> Text<String> {
+    fn summarize(&self, returned: Returned, edition: Edition) -> Text<String> {
         let Returned { noun, measure, singular, capitalized, .. } = returned;
 
         match self {
@@ -173,15 +174,15 @@ impl Addendum {
                 ]
             }
             Self::BoxesExcluded { uncounted, counted } => {
-                let [uncounted_zh, uncounted_en] = format_weight(*uncounted);
-                let [counted_zh, counted_en] = format_weight(*counted);
+                let [uncounted_zh, uncounted_en] = format_weight(*uncounted, edition);
+                let [counted_zh, counted_en] = format_weight(*counted, edition);
                 [
                     format!("没有按时封箱的票箱里，没有计入的有 {uncounted_zh}，更正封箱时间以前已经计入的有 {counted_zh}。"),
                     format!("Left out because a box was sealed late: {uncounted_en}. Counted before its sealing time was corrected: {counted_en}."),
                 ]
             }
             Self::BoxesUnsafe { unreturned } => {
-                let [weight_zh, weight_en] = format_weight(*unreturned);
+                let [weight_zh, weight_en] = format_weight(*unreturned, edition);
                 [
                     format!("不能排除票箱里少了{noun}。印了选票而没有收到的有 {weight_zh}。"),
                     format!("{capitalized} could be missing from a box. Ballots issued and not received: {weight_en}."),
@@ -221,7 +222,7 @@ impl Addendum {
                 format!("Log entries lost in a restore, which may include votes that were not cast again: {count}."),
             ],
             Self::OwnersOmitted { omitted, .. } => {
-                let [weight_zh, weight_en] = format_weight(*omitted);
+                let [weight_zh, weight_en] = format_weight(*omitted, edition);
                 [
                     format!("有房屋在最新的名册上，却不在本次表决的名册上，最多涉及 {weight_zh}。这些房屋没有选票，也没有算进总数。"),
                     format!("Some flats on the newest roll are missing from this poll’s roll, so they had no ballot and are not in the totals. This concerns at most {weight_en}."),

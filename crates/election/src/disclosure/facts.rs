@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::group::Encoding;
 
-use super::{Addendum, Incident, IncidentKind, Omitted};
+use super::{Addendum, EarlyEnd, Incident, IncidentKind, Omitted, PlaceWarning};
 use crate::credential::CredentialList;
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
@@ -40,9 +40,13 @@ pub struct Facts {
     pub stands: Option<Stands>,
     /// How many rulings have corrected the result. A record with fewer is out of date.
     pub corrections: usize,
-    /// These have a log entry of their own, and are not part of a ruling.
+    /// A ruling has none of these last three fields. A [`super::Statement`] has all.
     #[serde(skip)]
     pub addenda: Vec<Addendum>,
+    #[serde(skip)]
+    pub early_end: Option<EarlyEnd>,
+    #[serde(skip)]
+    pub place_warnings: Vec<PlaceWarning>,
 }
 
 /// Why a voter's ballot may have been wrongly counted or wrongly left out.
@@ -219,12 +223,18 @@ impl Facts {
         Ok(reasons)
     }
 
-    /// Whether a leaf could state facts. This is much faster than parsing it.
+    /// Whether a leaf could state facts in its reason. This is much faster than parsing it.
     pub fn may_be_in(leaf: &[u8]) -> bool {
         [TAG, ADDENDA_TAG].iter().any(|tag| memchr::memmem::find(leaf, tag.as_bytes()).is_some())
     }
 
-    /// Updates the `latest` facts with whatever the next log entry states.
+    /// Whether an entry states facts as records up to version 3 do.
+    pub(crate) fn are_in_reason(entry: &Entry) -> bool {
+        matches!(entry, Entry::State { state, reason: Some(reason) }
+            if *state != State::Cancelled && [TAG, ADDENDA_TAG].iter().any(|tag| reason.starts_with(tag)))
+    }
+
+    /// Updates the `latest` facts with whatever the next log entry states in its reason.
     pub fn update(latest: &mut Option<Self>, entry: &Entry) -> Result<(), JsonFault> {
         let Entry::State { state, reason: Some(reason) } = entry else { return Ok(()) };
         // Staff type the reason for a cancellation, so it could imitate a tag.

@@ -12,7 +12,9 @@ mod lost_entries;
 mod returned;
 mod revision;
 mod sentences;
+mod statement;
 mod sums;
+mod warnings;
 
 pub use addendum::{Addendum, Omitted};
 pub use facts::{Doubt, Facts, Period, ShortPeriod, Stands};
@@ -22,11 +24,16 @@ pub use levels::{Level, Line, Remark};
 pub use lost_entries::LostEntries;
 pub use returned::Returned;
 use serde::ser::SerializeStruct as _;
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Serialize, Serializer};
+pub use statement::Statement;
+pub use warnings::{EarlyEnd, PlaceWarning};
 
 use self::item::Item;
 use self::sums::Sums;
 use crate::certificate::Decision;
+use crate::channels::turnout::Participation;
+use crate::head_counts::{Edition, InHeadCounts};
+use crate::json::JsonFault;
 use crate::rules::{Ranking, Rules};
 use crate::ruling::{Ruling, annulled_items};
 use crate::strike::Strike;
@@ -37,6 +44,9 @@ use crate::weight::Weight;
 pub struct Disclosure {
     /// False for an older record, which states no facts and shows only voided and lost ballots.
     pub stated: bool,
+    /// In the public edition, the facts and margins give every voter an area of 1, which is never
+    /// shown or serialised.
+    pub edition: Edition,
     pub facts: Facts,
     /// One entry for each agenda item.
     pub items: Vec<ItemDisclosure>,
@@ -60,6 +70,28 @@ pub struct ItemDisclosure {
     pub margin: Margin,
 }
 
+/// The part of an [`ItemDisclosure`] that cannot be worked out without exact areas.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Effect {
+    could_change: bool,
+    contested: bool,
+    non_voters_could_change: bool,
+}
+
+impl ItemDisclosure {
+    pub(crate) const fn effect(&self) -> Effect {
+        let Self { could_change, contested, non_voters_could_change, .. } = *self;
+        Effect { could_change, contested, non_voters_could_change }
+    }
+}
+
+/// The service's word on what some facts, in head counts, mean for each item.
+#[derive(Debug, Clone)]
+pub(crate) struct Attested {
+    pub(crate) facts: Facts,
+    pub(crate) effects: Vec<Effect>,
+}
+
 /// A current result, with everything that determined it apart from the votes.
 pub(crate) struct Subject<'a> {
     pub(crate) decision: &'a Decision,
@@ -68,6 +100,8 @@ pub(crate) struct Subject<'a> {
     pub(crate) rulings: &'a [Ruling],
     /// Whether the facts come from a record, which cannot know about later objections.
     pub(crate) is_record: bool,
+    /// Present if the decision and the facts have only head counts.
+    pub(crate) attested: Option<&'a Attested>,
 }
 
 impl Disclosure {
@@ -79,9 +113,32 @@ impl Disclosure {
         facts: Facts,
         rulings: &[Ruling],
     ) -> Self {
+        let ranking = rules.ranking.value;
         let subject =
-            Subject { decision, ranking: rules.ranking.value, strikes, rulings, is_record: false };
+            Subject { decision, ranking, strikes, rulings, is_record: false, attested: None };
         Self::weigh(&subject, Some(facts), &Facts::default())
+    }
+
+    /// Returns the public edition of what [`Self::of`] returned for the same arguments. Add any
+    /// further lines afterwards.
+    pub fn in_head_counts(
+        &self,
+        decision: &Decision,
+        rules: &Rules,
+        strikes: &[Strike],
+        rulings: &[Ruling],
+    ) -> Result<Self, JsonFault> {
+        let effects = self.items.iter().map(ItemDisclosure::effect).collect();
+        let attested = Attested { facts: self.facts.with_unit_areas()?, effects };
+        let subject = Subject {
+            decision: &InHeadCounts::of(decision)?.into_unit_areas(),
+            ranking: rules.ranking.value,
+            strikes,
+            rulings,
+            is_record: false,
+            attested: Some(&attested),
+        };
+        Ok(Self::weigh(&subject, Some(attested.facts.clone()), &Facts::default()))
     }
 
     /// Weighs what the service `stated` together with what a record has `proven`.
@@ -90,8 +147,13 @@ impl Disclosure {
         let mut facts = stated.unwrap_or_default();
         facts.include(proven);
 
-        let items = weigh_items(subject, &facts);
-        let mut disclosure = Self { stated: is_stated, facts, items, lines: Vec::new() };
+        let mut items = weigh_items(subject, &facts);
+        if let Some(attested) = subject.attested {
+            attested.apply(&mut items, &facts, subject.decision);
+        }
+
+        let edition = if subject.attested.is_some() { Edition::Public } else { Edition::Full };
+        let mut disclosure = Self { stated: is_stated, edition, facts, items, lines: Vec::new() };
         disclosure.lines = sentences::describe(&disclosure, subject);
         disclosure
     }
@@ -128,11 +190,36 @@ impl Serialize for Disclosure {
         object.serialize_field("stated", &self.stated)?;
         object.serialize_field("clean", &self.is_clean())?;
         object.serialize_field("level", &self.level())?;
-        object.serialize_field("facts", &self.facts)?;
-        object.serialize_field("addenda", &self.facts.addenda)?;
-        object.serialize_field("items", &self.items)?;
+        object.serialize_field("facts", &self.edition.show(&self.facts))?;
+        object.serialize_field("addenda", &self.edition.show(&self.facts.addenda))?;
+        if let Some(early_end) = &self.facts.early_end {
+            object.serialize_field("early_end", early_end)?;
+        }
+        if !self.facts.place_warnings.is_empty() {
+            object.serialize_field("place_warnings", &self.facts.place_warnings)?;
+        }
+        object.serialize_field("items", &self.edition.show(&self.items))?;
         object.serialize_field("lines", &self.lines)?;
         object.end()
+    }
+}
+
+impl Attested {
+    /// Head counts cannot show that an outcome is safe from anything that the service left out.
+    fn apply(&self, items: &mut [ItemDisclosure], facts: &Facts, decision: &Decision) {
+        let Participation { entitled, took_part, .. } = decision.participation;
+        let weigh = |facts: &Facts| (Sums::all(facts, entitled), facts.weigh_omitted().all);
+        let has_more_doubts = weigh(facts) != weigh(&self.facts);
+        let are_non_voters_unweighed = took_part != entitled
+            && may_have_lowered_turnout(facts)
+            && (has_more_doubts || !may_have_lowered_turnout(&self.facts));
+
+        for (item, effect) in items.iter_mut().zip(&self.effects) {
+            item.could_change = effect.could_change || has_more_doubts;
+            item.contested = effect.contested;
+            item.non_voters_could_change =
+                effect.non_voters_could_change || are_non_voters_unweighed;
+        }
     }
 }
 

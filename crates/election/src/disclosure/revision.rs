@@ -77,6 +77,7 @@ impl Facts {
         self.miscount |= latest.miscount;
         self.keep_doubts(earlier);
         self.keep_doubts(latest);
+        self.keep_warnings(earlier);
 
         // Even an addition could clear a doubt, such as a box correction that cancels out another.
         self.incidents.clone_from(&earlier.incidents);

@@ -6,8 +6,9 @@ use super::{
     Remark, Returned, ShortPeriod, Stands, Subject, Sums, may_have_lowered_turnout,
 };
 use crate::certificate::{Decision, DecisionItem};
+use crate::head_counts::Edition;
 use crate::language::{Language, Text};
-use crate::outcome::describe_weight;
+use crate::outcome::{describe_people, describe_weight};
 use crate::ruling::{Remedy, Ruling};
 use crate::time::{DAY_MS, HOUR_MS, MINUTE_MS};
 use crate::weight::Weight;
@@ -59,6 +60,7 @@ const DEPENDS_ON_INVALID: Text = [
 
 pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Line> {
     let Disclosure { stated, facts, items, .. } = disclosure;
+    let edition = disclosure.edition;
     let Subject { decision, rulings, .. } = subject;
     let mut lines = Vec::new();
 
@@ -73,7 +75,7 @@ pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Li
     }
 
     let could_change = items.iter().any(|item| item.could_change);
-    for (remark, text) in describe_facts(facts) {
+    for (remark, text) in describe_facts(facts, edition) {
         lines.push(Line::weighed(refine(remark, facts, decision), text, could_change));
     }
     if !facts.periods.is_empty() {
@@ -81,12 +83,13 @@ pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Li
     }
 
     for (position, (item, result)) in items.iter().zip(&decision.items).enumerate() {
-        let item_lines = describe_item(item, result, facts, decision);
+        let item_lines = describe_item(item, result, facts, decision, edition);
         lines.extend(item_lines.into_iter().map(|line| line.about_item(position)));
     }
     if let Some(stands) = &facts.stands {
         lines.push(Line::new(Remark::Ruling, describe_stands(stands)));
     }
+    lines.extend(facts.describe_warnings());
 
     if !stated {
         lines.push(Line::new(Remark::NotStated, NOT_STATED));
@@ -96,17 +99,22 @@ pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Li
     lines
 }
 
-fn describe_facts(facts: &Facts) -> impl Iterator<Item = (Remark<'_>, Text<String>)> {
+fn describe_facts(
+    facts: &Facts,
+    edition: Edition,
+) -> impl Iterator<Item = (Remark<'_>, Text<String>)> {
     let returned =
         if facts.has_signed_ballots() { Returned::SIGNED_BALLOT } else { Returned::ENVELOPE };
 
     let doubts = facts.doubts.iter().map(move |(doubt, weight)| {
-        (Remark::Doubt(*doubt), describe_doubt(*doubt, *weight, returned))
+        (Remark::Doubt(*doubt), describe_doubt(*doubt, format_weight(*weight, edition), returned))
     });
     let incidents =
         facts.incidents.iter().map(move |one| (Remark::Incident(one.kind), one.describe(returned)));
-    let addenda =
-        facts.addenda.iter().map(move |one| (Remark::Addendum(one), one.describe(returned)));
+    let addenda = facts
+        .addenda
+        .iter()
+        .map(move |one| (Remark::Addendum(one), one.describe(returned, edition)));
     let periods = facts.periods.iter().map(|one| (Remark::ShortPeriod, describe_period(one)));
     doubts.chain(incidents).chain(addenda).chain(periods)
 }
@@ -156,6 +164,7 @@ fn describe_item(
     result: &DecisionItem,
     facts: &Facts,
     decision: &Decision,
+    edition: Edition,
 ) -> Vec<Line> {
     if item.annulled {
         return vec![Line::new(Remark::Annulled, ANNULLED)];
@@ -197,7 +206,7 @@ fn describe_item(
         lines.push(Line::new(Remark::DependsOnInvalid, DEPENDS_ON_INVALID));
     }
     if !lines.is_empty() {
-        lines.push(Line::new(Remark::Explanation, describe_margin(&item.margin, result)));
+        lines.push(Line::new(Remark::Explanation, describe_margin(&item.margin, result, edition)));
     }
     lines
 }
@@ -219,15 +228,18 @@ fn name_doubtful_ballots(facts: &Facts) -> Text {
     }
 }
 
-pub(super) fn format_weight(weight: Weight) -> Text<String> {
-    [Language::Chinese, Language::English].map(|language| describe_weight(language, weight))
+pub(super) fn format_weight(weight: Weight, edition: Edition) -> Text<String> {
+    [Language::Chinese, Language::English].map(|language| match edition {
+        Edition::Public => describe_people(language, weight.people),
+        Edition::Full => describe_weight(language, weight),
+    })
 }
 
-fn describe_margin(margin: &Margin, result: &DecisionItem) -> Text<String> {
-    let [took_part_zh, took_part_en] = format_weight(margin.took_part);
-    let [quorum_zh, quorum_en] = format_weight(margin.quorum);
-    let [votes_zh, votes_en] = format_weight(margin.votes);
-    let [majority_zh, majority_en] = format_weight(margin.majority);
+fn describe_margin(margin: &Margin, result: &DecisionItem, edition: Edition) -> Text<String> {
+    let [took_part_zh, took_part_en] = format_weight(margin.took_part, edition);
+    let [quorum_zh, quorum_en] = format_weight(margin.quorum, edition);
+    let [votes_zh, votes_en] = format_weight(margin.votes, edition);
+    let [majority_zh, majority_en] = format_weight(margin.majority, edition);
     let [name_zh, name_en] = match (result, result.options().get(margin.option)) {
         (DecisionItem::Matter(_), _) | (_, None) => ["“同意”", "The proposal"],
         (_, Some(option)) => [option.name.as_str(); 2],
@@ -243,14 +255,18 @@ fn describe_margin(margin: &Margin, result: &DecisionItem) -> Text<String> {
 
     if let Some(rival) = margin.rival.and_then(|position| result.options().get(position)) {
         let name = &rival.name;
-        let [rival_zh, rival_en] = format_weight(rival.both);
+        let [rival_zh, rival_en] = format_weight(rival.both, edition);
         zh.push_str(&format!("下一名{name}得到 {rival_zh}。"));
         en.push_str(&format!(" The next candidate, {name}, has those of {rival_en}."));
     }
     [zh, en]
 }
 
-fn describe_doubt(doubt: Doubt, weight: Weight, returned: Returned) -> Text<String> {
+fn describe_doubt(
+    doubt: Doubt,
+    [weight_zh, weight_en]: Text<String>,
+    returned: Returned,
+) -> Text<String> {
     let Returned { noun, measure, plural, capitalized, .. } = returned;
     let [zh, en]: Text<&str> = match doubt {
         Doubt::Voided => {
@@ -291,7 +307,6 @@ fn describe_doubt(doubt: Doubt, weight: Weight, returned: Returned) -> Text<Stri
         ],
     };
 
-    let [weight_zh, weight_en] = format_weight(weight);
     [format!("{zh}：{weight_zh}。"), format!("{en}: {weight_en}.")]
 }
 

@@ -12,6 +12,8 @@ use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 
 use super::tree::leaf_hash;
+use crate::disclosure::Statement;
+use crate::head_counts::InHeadCounts;
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
 
@@ -70,6 +72,14 @@ pub enum Entry {
     },
     /// The voting has ended.
     Close,
+    /// What casts doubt on the result (protocol.md Part I, 22).
+    Facts {
+        facts: Box<InHeadCounts<Statement>>,
+        /// SHA-256 of the signed copy with areas.
+        exact: Digest,
+        /// SHA-256 of `turnout.json`, so that the trustees sign it too.
+        turnout: Digest,
+    },
     /// The paper ballots were counted.
     Sheet {
         /// SHA-256 of `paper.json`.

@@ -73,6 +73,9 @@ pub enum LogProblem {
     /// The paper tally sheet was logged before `close`.
     #[error("paper ballots can only be counted after voting closes")]
     SheetBeforeClose,
+    /// Facts before `close`.
+    #[error("facts can only be stated after voting closes")]
+    FactsBeforeClose,
     /// A second sheet.
     #[error("the paper tally sheet was already logged in entry {0}")]
     SheetAgain(u64),
@@ -288,7 +291,7 @@ impl Replay {
                 }
             }
             Entry::Extend { until } => self.history.extended = Some(until),
-            Entry::Notice { .. } | Entry::Objection { .. } => {}
+            Entry::Facts { .. } | Entry::Notice { .. } | Entry::Objection { .. } => {}
         }
     }
 }

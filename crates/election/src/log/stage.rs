@@ -121,14 +121,15 @@ impl Stage {
         if (is_voting_entry || is_close) && self.closed {
             return Err(LogProblem::AfterClose);
         }
-        let is_sheet = matches!(leaf.entry, Entry::Sheet { .. });
-        if (is_voting_entry || is_close || is_sheet) && self.state == Some(State::Cancelled) {
+        let is_count = matches!(leaf.entry, Entry::Sheet { .. } | Entry::Facts { .. });
+        if (is_voting_entry || is_close || is_count) && self.state == Some(State::Cancelled) {
             return Err(LogProblem::AfterCancel);
         }
 
         match &leaf.entry {
             Entry::Extend { until } => self.check_extension(leaf.time, *until),
             Entry::Close if leaf.time < self.end() => Err(LogProblem::ClosedEarly),
+            Entry::Facts { .. } if !self.closed => Err(LogProblem::FactsBeforeClose),
             Entry::Sheet { .. } if !self.closed => Err(LogProblem::SheetBeforeClose),
             Entry::Sheet { .. } => {
                 self.sheet.map_or(Ok(()), |index| Err(LogProblem::SheetAgain(index)))

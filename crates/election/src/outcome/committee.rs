@@ -168,10 +168,52 @@ impl Committee {
             carried.map(|(candidate, (favour, _))| (candidate, *favour)).collect();
         passed.sort_by(|(a, first), (b, second)| order(*first, *second).then(a.cmp(b)));
 
+        let groups = passed.chunk_by(|(_, a), (_, b)| order(*a, *b).is_eq());
+        let groups = groups.map(|tied| tied.iter().map(|(candidate, _)| *candidate).collect());
+        let Self { seats, least, alternates, .. } = *self;
+        let seating = Vacancies { seats, least, alternates }.fill(groups);
+
+        reading.elected = seating.elected;
+        reading.alternates = seating.alternates;
+        reading.ties = seating.ties;
+        reading.verdict = seating.verdict;
+    }
+}
+
+/// The places that an election can fill. The fields are those of [`Committee`].
+pub(crate) struct Vacancies {
+    pub(crate) seats: usize,
+    pub(crate) least: usize,
+    pub(crate) alternates: usize,
+}
+
+/// The part of a [`CommitteeReading`] that says who gets which place.
+#[derive(PartialEq, Eq)]
+pub(crate) struct Seating {
+    pub(crate) elected: Vec<usize>,
+    pub(crate) alternates: Vec<usize>,
+    pub(crate) ties: Vec<Tie>,
+    pub(crate) verdict: CommitteeVerdict,
+}
+
+impl CommitteeReading {
+    pub(super) fn seating(&self) -> Seating {
+        Seating {
+            elected: self.elected.clone(),
+            alternates: self.alternates.clone(),
+            ties: self.ties.clone(),
+            verdict: self.verdict,
+        }
+    }
+}
+
+impl Vacancies {
+    /// Fills the places from groups of qualified candidates with equal rank, best first.
+    pub(crate) fn fill(&self, groups: impl Iterator<Item = Vec<usize>>) -> Seating {
+        let (mut elected, mut alternates, mut ties) = (Vec::new(), Vec::new(), Vec::new());
         let mut seats = self.seats;
         let mut places = self.alternates;
-        for tied in passed.chunk_by(|(_, a), (_, b)| order(*a, *b).is_eq()) {
-            let candidates: Vec<usize> = tied.iter().map(|(candidate, _)| *candidate).collect();
+        for candidates in groups {
             let seated = candidates.len().min(seats);
             let as_alternates = candidates.len().saturating_sub(seated).min(places);
             seats = seats.saturating_sub(seated);
@@ -180,27 +222,28 @@ impl Committee {
             // A tie is harmless if all the tied candidates get a seat, or none gets anything. A tie
             // among alternates matters, because their order decides who fills a vacancy.
             if seated == candidates.len() {
-                reading.elected.extend(candidates);
+                elected.extend(candidates);
             } else if as_alternates == candidates.len() && as_alternates == 1 {
-                reading.alternates.extend(candidates);
+                alternates.extend(candidates);
             } else if seated > 0 || as_alternates > 0 {
                 if as_alternates == candidates.len() {
-                    reading.alternates.extend(&candidates);
+                    alternates.extend(&candidates);
                 }
-                reading.ties.push(Tie { candidates, seats: seated, alternates: as_alternates });
+                ties.push(Tie { candidates, seats: seated, alternates: as_alternates });
             }
         }
 
         let filled = self.seats.saturating_sub(seats);
-        reading.verdict = if filled < self.least || filled == 0 {
+        let verdict = if filled < self.least || filled == 0 {
             CommitteeVerdict::TooFewElected
-        } else if reading.elected.len() < filled {
+        } else if elected.len() < filled {
             CommitteeVerdict::Tied
         } else if seats > 0 {
             CommitteeVerdict::SeatsEmpty
         } else {
             CommitteeVerdict::Complete
         };
+        Seating { elected, alternates, ties, verdict }
     }
 }
 

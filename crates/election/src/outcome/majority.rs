@@ -134,7 +134,7 @@ pub struct Approval {
 }
 
 /// Compares those who took part with two thirds of all voters.
-pub(super) fn participation(took_part: Weight, total: Weight) -> Both<Standing> {
+pub(crate) fn participation(took_part: Weight, total: Weight) -> Both<Standing> {
     compare_both(2, 3, took_part, total)
 }
 

@@ -24,23 +24,24 @@ mod turnout;
 mod tests;
 
 pub use choice::{Choice, ChoiceReading};
-pub(crate) use committee::compare as compare_ranks;
 pub use committee::{
     Committee, CommitteeReading, CommitteeVerdict, CommitteeVotes, Tie, choose_up_to_is_unreachable,
 };
+pub(crate) use committee::{Seating, Vacancies, compare as compare_ranks};
 pub use following::{
     followed_choice, followed_committee, followed_committee_without, followed_matter,
 };
-pub(crate) use majority::participates;
 pub use majority::{Approval, Both, Majority, Standing, Subject, least_participation};
+pub(crate) use majority::{participates, participation as compare_with_quorum};
 pub use material::{Disputed, material_to_candidate, material_to_choice, material_to_matter};
 pub use matter::{Matter, MatterReading, MatterVerdict, MatterVotes};
+pub(crate) use sentence::{
+    ChoiceWording, describe_people, describe_weight, matter_in_figures, nobody_sentence,
+    participation_in_figures, scope_sentence,
+};
 pub use sentence::{
     candidate_sentence, choice_sentences, committee_sentence, matter_sentence,
     participation_sentence, reading_label, struck_sentence,
-};
-pub(crate) use sentence::{
-    describe_weight, matter_in_figures, nobody_sentence, participation_in_figures, scope_sentence,
 };
 pub use sentence::{qualified_participation_sentence, unseated_candidate_sentence};
 pub(crate) use stable::Uncertainty;

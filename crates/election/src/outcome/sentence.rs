@@ -2,23 +2,30 @@
 //! here.
 
 use super::choice::ChoiceReading;
-use super::committee::{CommitteeReading, CommitteeVerdict};
+use super::committee::{CommitteeReading, CommitteeVerdict, Seating};
 use super::majority::{Both, Majority, Standing};
 use super::matter::{MatterReading, MatterVerdict};
 use crate::language::Language::{self, Chinese, English};
+use crate::language::Text;
 use crate::rules::BlankBallots;
 use crate::strike::Strike;
 use crate::weight::{SquareMetres, Weight};
 
 /// Formats a weight, for example `489 人、面积 41523.45 ㎡`.
 pub(crate) fn describe_weight(language: Language, weight: Weight) -> String {
-    let people = weight.people;
+    let people = describe_people(language, weight.people);
     let area = SquareMetres(weight.area);
     match language {
-        Chinese => format!("{people} 人、面积 {area} ㎡"),
-        English => {
-            format!("{people} {} with {area} m²", if people == 1 { "owner" } else { "owners" })
-        }
+        Chinese => format!("{people}、面积 {area} ㎡"),
+        English => format!("{people} with {area} m²"),
+    }
+}
+
+pub(crate) fn describe_people(language: Language, people: u64) -> String {
+    match (language, people) {
+        (Chinese, _) => format!("{people} 人"),
+        (English, 1) => "1 owner".to_owned(),
+        (English, _) => format!("{people} owners"),
     }
 }
 
@@ -218,26 +225,7 @@ pub fn candidate_sentence(
         majority_wording(language, Majority::Ordinary),
     );
 
-    let tied = reading.ties.iter().find(|tie| tie.candidates.contains(&candidate));
-    let place = if reading.verdict == CommitteeVerdict::TooFewTookPart {
-        ["未达参与比例，未形成有效决定", "too few took part, no effective decision"]
-    } else if reading.elected.contains(&candidate) {
-        ["当选", "elected"]
-    } else if tied.is_some_and(|tie| tie.seats > 0) {
-        ["得票相同，席位待定", "tied for a seat, not decided"]
-    } else if reading.alternates.contains(&candidate) && tied.is_some() {
-        ["候补，次序待定", "alternate, order not decided"]
-    } else if reading.alternates.contains(&candidate) {
-        ["候补", "alternate"]
-    } else if tied.is_some() {
-        ["得票相同，候补待定", "tied for a place as alternate, not decided"]
-    } else if approval.carried {
-        ["名次在后，未当选", "not elected by rank"]
-    } else {
-        ["未当选", "not elected"]
-    };
-
-    let [chinese, english] = place;
+    let [chinese, english] = reading.seating().describe_place(candidate, approval.carried);
     match language {
         Chinese => {
             format!("{name}得到 {votes}同意，{standing}，{chinese}（民法典第二百七十八条）。")
@@ -264,57 +252,91 @@ pub fn struck_sentence(
         majority_wording(language, Majority::Ordinary),
     );
 
-    let cause = strike.cause.describe(language);
-
+    let effect = strike.describe_effect(language);
     match language {
-        Chinese => {
-            let reason =
-                strike.reason.as_ref().map_or_else(String::new, |reason| format!("（{reason}）"));
-            format!("{name}得到 {votes}同意，{standing}；{cause}，不能当选{reason}。")
-        }
+        Chinese => format!("{name}得到 {votes}同意，{standing}；{effect}。"),
         English => {
-            let reason =
-                strike.reason.as_ref().map_or_else(String::new, |reason| format!(" ({reason})"));
-            format!(
-                "{name}: {votes} in favour, {standing} of those who took part; {cause} and gets no seat{reason}."
-            )
+            format!("{name}: {votes} in favour, {standing} of those who took part; {effect}.")
+        }
+    }
+}
+
+impl Strike {
+    pub(crate) fn describe_effect(&self, language: Language) -> String {
+        let cause = self.cause.describe(language);
+        match (language, &self.reason) {
+            (Chinese, None) => format!("{cause}，不能当选"),
+            (Chinese, Some(reason)) => format!("{cause}，不能当选（{reason}）"),
+            (English, None) => format!("{cause} and gets no seat"),
+            (English, Some(reason)) => format!("{cause} and gets no seat ({reason})"),
         }
     }
 }
 
 /// Describes the overall outcome of a committee election.
 pub fn committee_sentence(language: Language, seats: usize, reading: &CommitteeReading) -> String {
-    let elected = reading.elected.len();
-    let open: usize = reading.ties.iter().map(|tie| tie.seats).sum();
-    match (language, reading.verdict) {
-        (Chinese, CommitteeVerdict::TooFewTookPart) => {
-            "业主委员会选举未达参与比例，未形成有效决定。".to_owned()
+    reading.seating().describe(language, seats)
+}
+
+impl Seating {
+    pub(crate) fn describe_place(&self, candidate: usize, is_carried: bool) -> Text {
+        let tied = self.ties.iter().find(|tie| tie.candidates.contains(&candidate));
+        if self.verdict == CommitteeVerdict::TooFewTookPart {
+            ["未达参与比例，未形成有效决定", "too few took part, no effective decision"]
+        } else if self.elected.contains(&candidate) {
+            ["当选", "elected"]
+        } else if tied.is_some_and(|tie| tie.seats > 0) {
+            ["得票相同，席位待定", "tied for a seat, not decided"]
+        } else if self.alternates.contains(&candidate) && tied.is_some() {
+            ["候补，次序待定", "alternate, order not decided"]
+        } else if self.alternates.contains(&candidate) {
+            ["候补", "alternate"]
+        } else if tied.is_some() {
+            ["得票相同，候补待定", "tied for a place as alternate, not decided"]
+        } else if is_carried {
+            ["名次在后，未当选", "not elected by rank"]
+        } else {
+            ["未当选", "not elected"]
         }
-        (Chinese, CommitteeVerdict::TooFewElected) => {
-            format!("应选 {seats} 人，当选 {elected} 人，不足最低人数，业主委员会未能产生。")
+    }
+
+    pub(crate) fn describe(&self, language: Language, seats: usize) -> String {
+        let elected = self.elected.len();
+        let open: usize = self.ties.iter().map(|tie| tie.seats).sum();
+        match (language, self.verdict) {
+            (Chinese, CommitteeVerdict::TooFewTookPart) => {
+                "业主委员会选举未达参与比例，未形成有效决定。".to_owned()
+            }
+            (Chinese, CommitteeVerdict::TooFewElected) => {
+                format!("应选 {seats} 人，当选 {elected} 人，不足最低人数，业主委员会未能产生。")
+            }
+            (Chinese, CommitteeVerdict::Tied) => {
+                format!("应选 {seats} 人，当选 {elected} 人，另有 {open} 席得票相同，待定。")
+            }
+            (Chinese, CommitteeVerdict::SeatsEmpty) => {
+                format!("应选 {seats} 人，当选 {elected} 人，有缺额。")
+            }
+            (Chinese, CommitteeVerdict::Complete) => {
+                format!("应选 {seats} 人，当选 {elected} 人。")
+            }
+            (English, CommitteeVerdict::TooFewTookPart) => {
+                "Election of the committee: too few took part, no effective decision.".to_owned()
+            }
+            (English, CommitteeVerdict::TooFewElected) => {
+                format!(
+                    "{elected} elected for {seats} seats, fewer than the least number: no committee comes about."
+                )
+            }
+            (English, CommitteeVerdict::Tied) => {
+                format!("{elected} elected for {seats} seats; a tie leaves {open} open.")
+            }
+            (English, CommitteeVerdict::SeatsEmpty) => {
+                format!("{elected} elected for {seats} seats; the others stay empty.")
+            }
+            (English, CommitteeVerdict::Complete) => {
+                format!("{elected} elected for {seats} seats.")
+            }
         }
-        (Chinese, CommitteeVerdict::Tied) => {
-            format!("应选 {seats} 人，当选 {elected} 人，另有 {open} 席得票相同，待定。")
-        }
-        (Chinese, CommitteeVerdict::SeatsEmpty) => {
-            format!("应选 {seats} 人，当选 {elected} 人，有缺额。")
-        }
-        (Chinese, CommitteeVerdict::Complete) => format!("应选 {seats} 人，当选 {elected} 人。"),
-        (English, CommitteeVerdict::TooFewTookPart) => {
-            "Election of the committee: too few took part, no effective decision.".to_owned()
-        }
-        (English, CommitteeVerdict::TooFewElected) => {
-            format!(
-                "{elected} elected for {seats} seats, fewer than the least number: no committee comes about."
-            )
-        }
-        (English, CommitteeVerdict::Tied) => {
-            format!("{elected} elected for {seats} seats; a tie leaves {open} open.")
-        }
-        (English, CommitteeVerdict::SeatsEmpty) => {
-            format!("{elected} elected for {seats} seats; the others stay empty.")
-        }
-        (English, CommitteeVerdict::Complete) => format!("{elected} elected for {seats} seats."),
     }
 }
 
@@ -340,60 +362,76 @@ pub fn choice_sentences(
             English => format!("“{name}”: {votes} in favour, {standing} of those who took part."),
         }
     });
-    std::iter::once(choice_sentence(language, title, answers, reading)).chain(offers).collect()
+
+    let against = answers.get(reading.approvals.len()).map_or(Weight::ZERO, |(_, votes)| *votes);
+    let outcome = ChoiceWording {
+        title,
+        names: answers.iter().map(|(name, _)| *name).collect(),
+        verdict: reading.verdict,
+        winner: reading.winner,
+        run_off: &reading.run_off,
+        against: describe_weight(language, against),
+        both_exceed_half: ["都过半数", "both more than half"],
+    };
+    std::iter::once(outcome.describe(language)).chain(offers).collect()
 }
 
-fn choice_sentence(
-    language: Language,
-    title: &str,
-    answers: &[(&str, Weight)],
-    reading: &ChoiceReading,
-) -> String {
-    let quote = |offers: &[usize]| {
-        let names = offers
-            .iter()
-            .filter_map(|offer| answers.get(*offer))
-            .map(|(name, _)| format!("“{name}”"));
-        names.collect::<Vec<_>>().join(if language == Chinese { "、" } else { ", " })
-    };
-    let winner = quote(reading.winner.as_slice());
-    let run_off = quote(&reading.run_off);
-    let against = describe_weight(
-        language,
-        answers.get(reading.approvals.len()).map_or(Weight::ZERO, |(_, votes)| *votes),
-    );
+/// What the sentence about a choice's outcome needs, in either edition.
+pub(crate) struct ChoiceWording<'a> {
+    pub(crate) title: &'a str,
+    pub(crate) names: Vec<&'a str>,
+    pub(crate) verdict: MatterVerdict,
+    pub(crate) winner: Option<usize>,
+    pub(crate) run_off: &'a [usize],
+    /// The votes for "none of these".
+    pub(crate) against: String,
+    pub(crate) both_exceed_half: Text,
+}
 
-    let verdict = match (language, reading.verdict) {
-        (Chinese, MatterVerdict::TooFewTookPart) => "未达参与比例，未形成有效决定".to_owned(),
-        (Chinese, MatterVerdict::Carried) => format!("选定{winner}"),
-        (Chinese, MatterVerdict::Rejected) => {
-            format!("{against}选择“都不同意”，都过半数，各方案均未通过")
-        }
-        (Chinese, MatterVerdict::NoDecision) => {
-            "没有一个方案的人数和面积都达到所需的多数，未形成有效决定".to_owned()
-        }
-        (English, MatterVerdict::TooFewTookPart) => {
-            "too few took part, no effective decision".to_owned()
-        }
-        (English, MatterVerdict::Carried) => format!("{winner} is chosen"),
-        (English, MatterVerdict::Rejected) => {
-            format!("{against} chose none of them, both more than half: all offers are rejected")
-        }
-        (English, MatterVerdict::NoDecision) => {
-            "no offer has the majority of both people and area, no effective decision".to_owned()
-        }
-    };
+impl ChoiceWording<'_> {
+    pub(crate) fn describe(&self, language: Language) -> String {
+        let Self { title, against, both_exceed_half: [both_zh, both_en], .. } = self;
+        let quote = |offers: &[usize]| {
+            let names = offers.iter().filter_map(|offer| self.names.get(*offer));
+            let names: Vec<String> = names.map(|name| format!("“{name}”")).collect();
+            names.join(if language == Chinese { "、" } else { ", " })
+        };
+        let winner = quote(self.winner.as_slice());
+        let run_off = quote(self.run_off);
 
-    match (language, run_off.is_empty()) {
-        (Chinese, true) => format!("{title}：{verdict}（民法典第二百七十八条）。"),
-        (Chinese, false) => {
-            format!("{title}：{verdict}（民法典第二百七十八条）。可以就{run_off}再次表决。")
-        }
-        (English, true) => format!("{title}: {verdict} (Civil Code, article 278)."),
-        (English, false) => {
-            format!(
-                "{title}: {verdict} (Civil Code, article 278). A run-off may be held among {run_off}."
-            )
+        let verdict = match (language, self.verdict) {
+            (Chinese, MatterVerdict::TooFewTookPart) => "未达参与比例，未形成有效决定".to_owned(),
+            (Chinese, MatterVerdict::Carried) => format!("选定{winner}"),
+            (Chinese, MatterVerdict::Rejected) => {
+                format!("{against}选择“都不同意”，{both_zh}，各方案均未通过")
+            }
+            (Chinese, MatterVerdict::NoDecision) => {
+                "没有一个方案的人数和面积都达到所需的多数，未形成有效决定".to_owned()
+            }
+            (English, MatterVerdict::TooFewTookPart) => {
+                "too few took part, no effective decision".to_owned()
+            }
+            (English, MatterVerdict::Carried) => format!("{winner} is chosen"),
+            (English, MatterVerdict::Rejected) => {
+                format!("{against} chose none of them, {both_en}: all offers are rejected")
+            }
+            (English, MatterVerdict::NoDecision) => {
+                "no offer has the majority of both people and area, no effective decision"
+                    .to_owned()
+            }
+        };
+
+        match (language, run_off.is_empty()) {
+            (Chinese, true) => format!("{title}：{verdict}（民法典第二百七十八条）。"),
+            (Chinese, false) => {
+                format!("{title}：{verdict}（民法典第二百七十八条）。可以就{run_off}再次表决。")
+            }
+            (English, true) => format!("{title}: {verdict} (Civil Code, article 278)."),
+            (English, false) => {
+                format!(
+                    "{title}: {verdict} (Civil Code, article 278). A run-off may be held among {run_off}."
+                )
+            }
         }
     }
 }

@@ -1,5 +1,5 @@
-//! A package of either version. Version 2 adds limited scopes, attachments, amounts, choices
-//! between offers, recalls and run-offs.
+//! A package of any version. Version 2 adds limited scopes, attachments, amounts, choices between
+//! offers, recalls and run-offs. Version 3 also fixes how owners vote.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -16,12 +16,11 @@ use crate::parameters::Parameters;
 use crate::roll::UnitAddress;
 use crate::rules::RuleSet;
 
-/// `package.json` of version 1 or 2.
+/// `package.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Agenda {
-    /// The format version. It always equals [`Agenda::least_version`], so that older verifiers can
-    /// read as many packages as possible.
+    /// The format version. It always equals [`Agenda::least_version`].
     pub version: u32,
     /// Name of the community 小区.
     pub community: String,
@@ -44,6 +43,25 @@ pub struct Agenda {
     /// For a run-off, the uuid of the original poll. A run-off cannot lead to another run-off.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub follows: Option<String>,
+    /// Whether electronic ballots are ruled out. Version 3 has this and the next two fields.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paper_only: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ballot: Option<Secrecy>,
+    /// Whether staff can see which homes have taken part.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub participation_visible: Option<bool>,
+}
+
+/// Who can learn an owner's choice from her ballot.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Secrecy {
+    Secret,
+    /// The ballot has her flat and signature (记名).
+    Signed,
+    /// It is signed, and each flat's choice is posted.
+    Posted,
 }
 
 /// One item. `type` is `committee`, `matter` or `choice`.
@@ -147,7 +165,21 @@ impl Agenda {
 
     /// The lowest format version that can represent this package.
     pub fn least_version(&self) -> u32 {
-        if self.find_newer_field().is_some() { 2 } else { 1 }
+        if self.list_version_3_fields().iter().any(|(_, is_present)| *is_present) {
+            3
+        } else if self.find_newer_field().is_some() {
+            2
+        } else {
+            1
+        }
+    }
+
+    pub(super) const fn list_version_3_fields(&self) -> [(&'static str, bool); 3] {
+        [
+            ("ballot", self.ballot.is_some()),
+            ("paper_only", self.paper_only.is_some()),
+            ("participation_visible", self.participation_visible.is_some()),
+        ]
     }
 
     /// Whether this unit is within the poll's scope.
@@ -293,6 +325,9 @@ impl From<Package> for Agenda {
             extent: Vec::new(),
             annexes: Vec::new(),
             follows: None,
+            paper_only: None,
+            ballot: None,
+            participation_visible: None,
         }
     }
 }

@@ -24,8 +24,13 @@ const MAX_AMOUNT: u64 = 1_000_000_000_000;
 
 /// Checks that the package uses the lowest version that can represent it.
 pub(super) fn version(agenda: &Agenda) -> Result<(), AgendaFault> {
+    for (field, is_present) in agenda.list_version_3_fields() {
+        let is_allowed = agenda.version > 3 || is_present == (agenda.version == 3);
+        ensure(is_allowed, field, AgendaProblem::Version3)?;
+    }
+
     match (agenda.version, agenda.find_newer_field()) {
-        (1, None) | (2, Some(_)) => Ok(()),
+        (1, None) | (2, Some(_)) | (3, _) => Ok(()),
         (1, Some(path)) if path.ends_with(".subject") => {
             Err(AgendaFault::at(path, PackageProblem::CommitteeAsMatter))
         }

@@ -24,7 +24,7 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-pub use agenda::{Agenda, AgendaItem, AgendaMatter};
+pub use agenda::{Agenda, AgendaItem, AgendaMatter, Secrecy};
 pub use check::{PackageFault, PackageProblem};
 pub use item::{Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Scope};
 pub use offer::{Annex, ChoiceItem, Offer};

@@ -37,6 +37,8 @@ pub enum AgendaProblem {
     NeedsVersion2,
     /// The package declares version 2 but uses none of its features.
     NeedlessVersion2,
+    /// A field of version 3 is missing from it, or present in another version.
+    Version3,
     /// Fewer than two offers, or more than nine.
     Offers,
     /// The number of cells differs from the number of columns.
@@ -61,9 +63,10 @@ pub enum AgendaProblem {
 
 impl AgendaProblem {
     /// Every variant but `Package`.
-    const OF_VERSION_2: [Self; 12] = [
+    const OF_VERSION_2: [Self; 13] = [
         Self::NeedsVersion2,
         Self::NeedlessVersion2,
+        Self::Version3,
         Self::Offers,
         Self::Cells,
         Self::ReservedName,
@@ -102,6 +105,11 @@ impl AgendaProblem {
                 "needless_version_2",
                 "没有用到版本 2 的内容，应写版本 1",
                 "must be 1, because no version 2 feature is used",
+            ),
+            Self::Version3 => (
+                "version_3",
+                "版本 3 必须有这项内容，其他版本不能有",
+                "required in version 3, and not allowed in any other",
             ),
             Self::Offers => ("offers", "应有 2 到 9 个方案", "2 to 9 options are required"),
             Self::Cells => ("cells", "每个比较项目应各有一格", "expected one cell for each column"),

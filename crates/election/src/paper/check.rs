@@ -3,6 +3,7 @@
 use yepiao_crypto::hash::Digest;
 
 use super::sheet::{QuestionTotals, Serials, Sheet};
+use crate::area_bounds::AreaBounds;
 use crate::log::replay::History;
 use crate::parameters::{Election, Question};
 use crate::weight::{Weight, checked_sum, exact_sum};
@@ -208,7 +209,7 @@ fn totals(
     let answers =
         options.iter().enumerate().map(|(answer, weight)| (format!("options[{answer}]"), weight));
     let impossible =
-        named.into_iter().chain(answers).filter(|(_, weight)| !voters.is_possible(**weight));
+        named.into_iter().chain(answers).filter(|(_, weight)| !voters.allows(**weight));
     faults.extend(impossible.map(|(field, _)| PaperFault::Impossible { question, field }));
 
     let more = options.iter().enumerate().filter(|(_, weight)| !weight.within(*valid));
@@ -229,41 +230,4 @@ fn totals(
         faults.push(PaperFault::Choices { question, min, max });
     }
     faults
-}
-
-/// The minimum and maximum combined area of any k paper voters.
-struct AreaBounds {
-    /// Indexed by the number of voters, starting at 0.
-    least: Vec<u128>,
-    most: Vec<u128>,
-    /// The combined weight of all paper voters, or `None` if it is impossibly large.
-    all: Option<Weight>,
-}
-
-impl AreaBounds {
-    fn new(areas: &[u64]) -> Self {
-        let mut areas = areas.to_vec();
-        areas.sort_unstable();
-        let least = prefix_sums(areas.iter());
-        let all = Weight::sum(areas.iter().map(|area| Weight { people: 1, area: *area }));
-        Self { least, most: prefix_sums(areas.iter().rev()), all }
-    }
-
-    /// Whether the area lies within the possible range for this number of voters.
-    fn is_possible(&self, weight: Weight) -> bool {
-        let Ok(people) = usize::try_from(weight.people) else { return false };
-        let (Some(least), Some(most)) = (self.least.get(people), self.most.get(people)) else {
-            return false;
-        };
-        (*least..=*most).contains(&u128::from(weight.area))
-    }
-}
-
-/// The sums of the first 0, 1, 2, … areas.
-fn prefix_sums<'a>(areas: impl Iterator<Item = &'a u64>) -> Vec<u128> {
-    let add = |sum: &mut u128, area: &u64| {
-        *sum = sum.saturating_add(u128::from(*area));
-        Some(*sum)
-    };
-    std::iter::once(0).chain(areas.scan(0, add)).collect()
 }

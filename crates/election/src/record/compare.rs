@@ -5,13 +5,15 @@ use std::io::{self, Read, Seek};
 use yepiao_crypto::hash::Digest;
 
 use super::audit::streams::{Lines, MAX_LEAF, MIN_LEAF, MaybeStream};
-use super::files::{self, CERTIFICATE, CLOSING, LOG, OPENING, README_EN, RULINGS};
+use super::edition::{PublicRuling, PublicSupplement};
+use super::files::{self, CERTIFICATE, CLOSING, LOG, OPENING, README_EN, RULINGS, SUPPLEMENT};
 use super::reader::Record;
 use super::supplement::Supplement;
+use crate::jcs::{from_jcs, parse_lines};
 use crate::log::closing::Closing;
 use crate::log::opening::Opening;
 use crate::log::tree::leaf_hash;
-use crate::ruling;
+use crate::ruling::{self, Ruling};
 
 /// The result of comparing a newer record with an older one of the same poll.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -106,18 +108,28 @@ fn keeps_supplement<O: Read + Seek, N: Read + Seek>(
     older: &Record<O>,
     newer: &Record<N>,
 ) -> io::Result<bool> {
-    let Some(earlier) = read_supplement(older)? else { return Ok(true) };
+    let Some(mut earlier) = read_supplement(older)? else { return Ok(true) };
     let Some(later) = read_supplement(newer)? else { return Ok(false) };
 
-    let rulings = newer.file(RULINGS)?.and_then(|file| ruling::parse(&file.bytes).ok());
+    let rulings = newer.file(RULINGS)?.and_then(|file| read_rulings(&file.bytes));
     let new_ruling = rulings.iter().flatten().skip(earlier.facts.corrections).last();
 
+    // A later vote can settle a warning about local law. The audit keeps those in the log.
+    earlier.facts.place_warnings.clear();
     let mut complete = later.facts.clone();
     complete.carry_over(&earlier.facts, new_ruling.map(|ruling| &ruling.facts));
 
     let is_listed = |period| later.facts.periods.iter().any(|short| short.period == period);
     let keeps_periods = earlier.facts.periods.iter().all(|short| is_listed(short.period));
     Ok(later.size >= earlier.size && keeps_periods && complete == later.facts)
+}
+
+/// Two records can have different editions, so version 4 is compared in head counts.
+fn read_rulings(bytes: &[u8]) -> Option<Vec<Ruling>> {
+    ruling::parse(bytes).ok().or_else(|| {
+        let rulings = parse_lines(bytes, from_jcs::<PublicRuling>).ok()?;
+        Some(rulings.into_iter().map(PublicRuling::into_unit_areas).collect())
+    })
 }
 
 /// Ignores a supplement that the service did not sign, because anybody could have added it.
@@ -129,8 +141,14 @@ fn read_supplement<R: Read + Seek>(record: &Record<R>) -> io::Result<Option<Supp
         return Ok(None);
     };
 
-    let supplement = Supplement::read(&readme.bytes, certificate.digest, &opening.keys.certificate);
-    Ok(supplement.ok().flatten())
+    let key = &opening.keys.certificate;
+    Ok(match record.file(SUPPLEMENT)? {
+        Some(file) => PublicSupplement::open(&file.bytes, key).ok().map(|signed| Supplement {
+            facts: signed.facts.into_unit_areas().into(),
+            size: signed.size,
+        }),
+        None => Supplement::read(&readme.bytes, certificate.digest, key).ok().flatten(),
+    })
 }
 
 /// Hashes a log's leaves without validating them.

@@ -205,6 +205,39 @@ pub enum RecordFault {
     /// The certificate is invalid.
     #[error("{0}")]
     Certificate(#[from] CertificateFault),
+    /// A log entry states facts as another format does.
+    #[error("entry {0}: not allowed in a record of this format")]
+    OtherFormat(u64),
+    /// A record of version 3 or earlier has a package that promises more than it can show.
+    #[error("version: 3 is not allowed in a record of this format")]
+    PackageVersion,
+    /// The trustees did not sign any facts.
+    #[error("no facts are stated before the paper tally sheet")]
+    NoFacts,
+    /// A `facts` entry has the digest of another turnout.
+    #[error("does not match the digest in entry {0} of the log")]
+    OtherTurnout(u64),
+    /// The package rules out electronic ballots.
+    #[error("entry {0}: an electronic ballot in a paper-only poll")]
+    PaperOnly(u64),
+    /// `exact/documents.jsonl` is malformed.
+    #[error("expected sorted lines without repeats")]
+    Documents,
+    /// A public document names an exact one that the full record lacks.
+    #[error("exact: the document is missing")]
+    NoExactDocument,
+    /// An exact document that no public one names.
+    #[error("has a document that the record does not name")]
+    UnnamedDocument,
+    /// A public document has other head counts than its exact one.
+    #[error("does not match its exact document")]
+    EditionsDiffer,
+    /// An approval is empty, out of order or for no vote.
+    #[error("the approval of entry {0} does not belong to the next line of ballots.jsonl")]
+    Approval(u64),
+    /// The supplement belongs to another result, or misstates what its facts mean.
+    #[error("{0}: does not match the record")]
+    Supplement(&'static str),
     /// The input could not be read.
     #[error("cannot be read: {0}")]
     Read(String),

@@ -44,6 +44,14 @@ pub const LOSSES: &str = "losses.json";
 pub const LOST_RECEIPTS: &str = "lost-receipts.json";
 /// Head of the log, signed by the service and cosigned, [`crate::log::checkpoint`].
 pub const CHECKPOINT: &str = "checkpoint";
+/// The latest facts, in a counted record of version 4.
+pub const SUPPLEMENT: &str = "supplement.jws";
+/// The witnesses of each vote, in every full record of version 4.
+pub const APPROVALS: &str = "exact/approvals.jws";
+/// The signed copies of the public documents, with their areas.
+pub const DOCUMENTS: &str = "exact/documents.jsonl";
+
+const EXACT_FOLDER: &str = "exact/";
 
 /// The files of every record, in the order in which they are written; [`PAPER`] is missing if the
 /// poll was cancelled before the count.
@@ -55,6 +63,20 @@ pub const ALWAYS: [&str; 14] = [
 /// The file of a trustee's strong proof, [`crate::strong`].
 pub fn strong(owner: usize) -> String {
     format!("strong/{owner}.json")
+}
+
+/// The file of a trustee's strong proof for both tallies, in a record of version 4.
+pub fn exact_strong(owner: usize) -> String {
+    format!("{EXACT_FOLDER}{}", strong(owner))
+}
+
+pub(super) fn exact_strong_owner(name: &str) -> Option<usize> {
+    strong_owner(name.strip_prefix(EXACT_FOLDER)?)
+}
+
+/// Whether a public record leaves this file out.
+pub fn is_exact(name: &str) -> bool {
+    matches!(name, AREA | APPROVALS | DOCUMENTS) || exact_strong_owner(name).is_some()
 }
 
 /// Extracts the trustee number from the file name of a strong proof.
@@ -74,21 +96,25 @@ pub fn limit(name: &str) -> Option<u64> {
     const MIB: u64 = 1 << 20;
     const GIB: u64 = 1 << 30;
     Some(match name {
-        MANIFEST | README_ZH | README_EN | CHECKPOINT | LOSSES => 256 * KIB,
-        OPENING | CLOSING | TURNOUT | RULES | STRIKES => MIB,
-        PAPER | CERTIFICATE => 8 * MIB,
+        MANIFEST | README_ZH | README_EN | CHECKPOINT | LOSSES | SUPPLEMENT => 256 * KIB,
+        OPENING | CLOSING | RULES | STRIKES => MIB,
+        PAPER | CERTIFICATE | TURNOUT => 8 * MIB,
         PACKAGE => 4 * MIB,
-        ROLL | CHANNELS | LOST_RECEIPTS | ENVELOPES | RULINGS => 32 * MIB,
+        ROLL | CHANNELS | LOST_RECEIPTS | ENVELOPES | RULINGS | APPROVALS => 32 * MIB,
+        DOCUMENTS => 64 * MIB,
         LOG => 128 * MIB,
         CAST | PEOPLE | AREA => 4 * GIB,
-        _ => strong_owner(name).map(|_| 4 * KIB)?,
+        _ => strong_owner(name).or_else(|| exact_strong_owner(name)).map(|_| 4 * KIB)?,
     })
 }
 
 /// Whether the certificate includes this file's digest. It covers every file except itself, the
-/// manifest, the READMEs and the rulings, which it signs separately.
+/// manifest, the READMEs and the files that can change after the count.
 pub fn is_certified(name: &str) -> bool {
-    !matches!(name, MANIFEST | CERTIFICATE | README_ZH | README_EN | RULINGS)
+    !matches!(
+        name,
+        MANIFEST | CERTIFICATE | README_ZH | README_EN | RULINGS | SUPPLEMENT | DOCUMENTS
+    )
 }
 
 /// Whether a file is streamed instead of being read into memory.

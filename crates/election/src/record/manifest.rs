@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use super::files::{RULINGS, STRIKES};
+use super::files::{APPROVALS, RULINGS, STRIKES};
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::{JsonFault, shown};
 
@@ -16,6 +16,8 @@ pub const FORMAT: &str = "yepiao/record/v1";
 pub const FORMAT_2: &str = "yepiao/record/v2";
 /// The value of `format` if a ruling corrected the result.
 const FORMAT_3: &str = "yepiao/record/v3";
+/// The value of `format` in both editions of a record that keeps exact areas apart.
+const FORMAT_4: &str = "yepiao/record/v4";
 
 /// The manifest: canonical JSON (RFC 8785).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,7 +25,7 @@ const FORMAT_3: &str = "yepiao/record/v3";
 pub struct Manifest {
     /// Every file but the manifest.
     pub files: BTreeMap<String, Digest>,
-    /// [`FORMAT`], [`FORMAT_2`] with `strikes.jsonl`, or `yepiao/record/v3` with `rulings.jsonl`.
+    /// It follows from the files.
     pub format: String,
 }
 
@@ -49,7 +51,9 @@ pub enum ManifestFault {
 
 /// The format of a record with these files.
 fn format_of(files: &BTreeMap<String, Digest>) -> &'static str {
-    if files.contains_key(RULINGS) {
+    if files.contains_key(APPROVALS) {
+        FORMAT_4
+    } else if files.contains_key(RULINGS) {
         FORMAT_3
     } else if files.contains_key(STRIKES) {
         FORMAT_2
@@ -76,6 +80,10 @@ impl Manifest {
                     .into())
             }
         }
+    }
+
+    pub(super) fn has_two_editions(&self) -> bool {
+        self.format == FORMAT_4
     }
 
     /// The bytes of `manifest.json`.

@@ -22,7 +22,11 @@
 //! | `strong/<owner>.json` | each trustee's strong proof, [`crate::strong`] | with the owner's shares |
 //! | `rulings.jsonl` | recounts and annulments, with the tallies that they superseded | only if there are any |
 //! | `certificate.jws` | the current signed tally, [`crate::certificate`] | from `counted` on |
+//! | `supplement.jws` | the latest facts | in version 4, from `counted` on |
+//! | `exact/` | witnesses, strong proofs and signed documents with areas | in version 4 |
 //! | `manifest.json` | SHA-256 of every other file, [`Manifest`] | always, the last |
+//!
+//! Version 4 has two editions. The public one leaves out `area.bel` and `exact/` ([`Publisher`]).
 //!
 //! Election, trustees and credentials are only in the archives' Setup events, so that nothing is
 //! stored twice.
@@ -41,6 +45,7 @@ mod audit;
 mod check;
 mod compare;
 pub mod container;
+mod edition;
 mod fault;
 pub mod files;
 mod items;
@@ -54,9 +59,12 @@ mod room;
 mod supplement;
 mod writer;
 
-pub use audit::{AuditedRecord, ToDecrypt, audit};
+pub use audit::{AuditedRecord, PublicResult, ToDecrypt, audit};
 pub use check::RecordCheck;
 pub use compare::{RecordComparison, compare};
+pub use edition::{
+    PublicResultFiles, PublishError, Publisher, RecordFormat, read_facts, write_public_record,
+};
 pub use fault::{RecordFault, Side};
 pub use items::counted_items;
 pub use later::{ContinuedLog, LaterFault};
@@ -65,9 +73,11 @@ pub use reader::{File, NotARecord, Record, Stream};
 #[cfg(feature = "service")]
 pub use readme::VERSION_2_NOTES;
 pub use readme::revised_readmes;
-pub use readme::{README_EN, README_ZH};
+pub use readme::{EDITION_READMES, README_EN, README_ZH};
 pub use remarks::{Remarks, RulesSummary, SecondTally, VoteWindow};
 pub use report::{LogCounts, RecordCheckResult, RecordFinding, RecordReport, RecordStage};
 pub use room::{MAX_VOTERS, NoRoom, has_room};
 pub use supplement::Supplement;
 pub use writer::{RecordError, RecordWriter};
+
+pub use crate::head_counts::Edition;

@@ -1,6 +1,6 @@
 //! The README files that explain how to verify a record.
 //!
-//! Never edit the two texts: the service writes a record again for each download, and its digest is
+//! Never edit these texts: the service writes a record again for each download, and its digest is
 //! on the posted result.
 
 use crate::language::Text;
@@ -9,6 +9,10 @@ use crate::language::Text;
 pub const README_ZH: &str = include_str!("readme.zh.txt");
 /// The original text of [`super::files::README_EN`].
 pub const README_EN: &str = include_str!("readme.en.txt");
+
+/// The READMEs of version 4, which are the same in both editions.
+pub const EDITION_READMES: Text =
+    [include_str!("edition/readme.zh.txt"), include_str!("edition/readme.en.txt")];
 
 /// The note added to the top of each README for a version 2 package, which older verifiers would
 /// report as invalid.
@@ -20,7 +24,7 @@ pub const VERSION_2_NOTES: Text = [
      they give no result, and wrongly call the record not valid. The site that has this record has a recent page, at /verify.\n\n",
 ];
 
-/// The Chinese and English READMEs for new records. They correct the original claim that a record
+/// The Chinese and English READMEs for later records up to version 3. They correct the original claim that a record
 /// reveals nobody's choice.
 pub fn revised_readmes() -> Text<String> {
     [

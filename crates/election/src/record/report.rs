@@ -5,11 +5,14 @@ use std::collections::BTreeMap;
 use yepiao_crypto::hash::Digest;
 
 use super::check::RecordCheck;
+use super::edition::RecordFormat;
 use super::fault::RecordFault;
 use super::remarks::Remarks;
 use crate::audit::{Report, Status};
 use crate::certificate::Certificate;
+use crate::channels::public_turnout::PublicParticipation;
 use crate::channels::turnout::Participation;
+use crate::head_counts::Edition;
 use crate::log::closing::Statement;
 use crate::log::opening::Opening;
 use crate::log::replay::{Cancellation, LoggedVoid};
@@ -37,8 +40,10 @@ pub enum RecordStage {
 pub struct RecordReport {
     /// One entry for each check, in the order of [`RecordCheck::ALL`].
     pub checks: Vec<RecordCheckResult>,
-    /// The reports on `people.bel` and `area.bel`.
-    pub archives: [Report; 2],
+    pub format: RecordFormat,
+    pub edition: Edition,
+    /// The reports on `people.bel` and, in a full record, `area.bel`.
+    pub archives: Vec<Report>,
     /// The stage that the poll had reached when the record was made.
     pub stage: RecordStage,
     /// The opening, if it can be read.
@@ -49,12 +54,15 @@ pub struct RecordReport {
     pub voids: Vec<LoggedVoid>,
     /// The cancellation, if the poll was cancelled.
     pub cancelled: Option<Cancellation>,
-    /// The recomputed turnout.
+    /// The recomputed turnout, in a full record.
     pub participation: Option<Participation>,
+    /// The turnout without areas by channel, in either edition of version 4.
+    pub public_participation: Option<PublicParticipation>,
     /// The expected certificate, recomputed from the totals. It is `None` if the poll has a choice
     /// item, an annulled item or a limited scope. Use [`super::AuditedRecord::decision`] for those.
     pub outcome: Option<Certificate>,
-    /// Remarks on the result that are not faults.
+    /// Remarks on the result that are not faults. In a public record, every voter in them has an
+    /// area of 1, and there is no second tally.
     pub remarks: Remarks,
     /// The statement that the trustees must sign, recomputed.
     pub statement: Option<Statement>,

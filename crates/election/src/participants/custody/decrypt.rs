@@ -9,7 +9,7 @@ use zeroize::Zeroizing;
 use super::{Custody, KeyFault, LockFault, Secret};
 use crate::json::{self, JsonFault};
 use crate::log::closing::{Closing, ClosingFault, ClosingSignature, Statement};
-use crate::record::ToDecrypt;
+use crate::record::{RecordFormat, ToDecrypt};
 use crate::strong::{self, Decryption, StrongFault, StrongProof};
 use crate::tally::{PartialDecryption, ShareFault, check_share, make_share};
 use crate::trustees::{Group, Trustees};
@@ -38,8 +38,11 @@ pub struct Contribution {
     pub people: PartialDecryption,
     /// The share of `area.bel`.
     pub area: PartialDecryption,
-    /// The strong proof for both shares: `strong/<owner>.json`.
+    /// The strong proof for both shares.
     pub strong: StrongProof,
+    /// The strong proof for the people's share alone, which a record with two editions needs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub strong_people: Option<StrongProof>,
 }
 
 /// Why a trustee's key does not sign or decrypt, or a contribution is refused.
@@ -69,6 +72,9 @@ pub enum DecryptFault {
     /// A decryption share is invalid.
     #[error("{0}")]
     Share(#[from] ShareFault),
+    /// The trustee's program predates the two editions.
+    #[error("strong_people: missing. Download the trustee's program again")]
+    NoPeopleProof,
     /// The strong proof is invalid.
     #[error("{0}")]
     Strong(#[from] StrongFault),
@@ -146,10 +152,14 @@ impl Custody {
         let mut share = |tally: &[Vec<Ciphertext>]| make_share(phi, &x, tally, rng);
         let people = share(people);
         let area = share(area);
-        let strong = decryption(request, owner, Point::generator_times(&x), &people, &area)
-            .prove(&x, rng)?;
+        let both = decryption(request, owner, Point::generator_times(&x), &people, &area);
+        let strong = both.prove(&x, rng)?;
+        let strong_people = match request.format {
+            RecordFormat::Single => None,
+            RecordFormat::TwoEditions => Some(Decryption { area: None, ..both }.prove(&x, rng)?),
+        };
         let statement = request.statement.to_string();
-        let contribution = Contribution { statement, owner, people, area, strong };
+        let contribution = Contribution { statement, owner, people, area, strong, strong_people };
 
         // Run the same check that every recipient will run.
         contribution.check(request)?;
@@ -190,8 +200,13 @@ impl Contribution {
             check_share(request.election.phi(), &key, tally, share)?;
         }
 
-        let proof = json::to_canonical(&self.strong)?;
-        Ok(decryption(request, self.owner, key, &self.people, &self.area).verify(&proof)?)
+        let both = decryption(request, self.owner, key, &self.people, &self.area);
+        both.verify(&json::to_canonical(&self.strong)?)?;
+        if request.format == RecordFormat::TwoEditions {
+            let proof = self.strong_people.as_ref().ok_or(DecryptFault::NoPeopleProof)?;
+            Decryption { area: None, ..both }.verify(&json::to_canonical(proof)?)?;
+        }
+        Ok(())
     }
 }
 
@@ -212,6 +227,6 @@ fn decryption<'a>(
             tally: people_tally,
             share: people,
         },
-        area: strong::Side { event: request.statement.area, tally: area_tally, share: area },
+        area: Some(strong::Side { event: request.statement.area, tally: area_tally, share: area }),
     }
 }

@@ -4,15 +4,18 @@
 use std::collections::BTreeSet;
 use std::io::{Read, Seek};
 
+use super::certificates::Expected;
 use super::{Setup, Sides, Work};
 use crate::audit::{AuditedArchive, Totals};
-use crate::certificate::{CertificateFault, Decision, Sources};
+use crate::certificate::{Decision, Sources};
 use crate::channels::turnout::Participation;
 use crate::count::Count;
+use crate::head_counts::{Edition, InHeadCounts};
 use crate::log::closing::{Closing, Statement};
 use crate::log::replay::History;
 use crate::paper::Sheet;
 use crate::record::check::RecordCheck;
+use crate::record::edition::RecordFormat;
 use crate::record::fault::RecordFault;
 use crate::record::files::{self, CERTIFICATE, CLOSING, PEOPLE};
 use crate::strike::Strike;
@@ -20,6 +23,25 @@ use crate::strong::{self, Decryption};
 use crate::tally::ElectionResult;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
+    /// Computes the statement that the trustees must sign. A public record has to take the digest of
+    /// the area tally from the statement itself.
+    pub(super) fn compute_statement(
+        &mut self,
+        history: Option<&History>,
+        sides: &Sides,
+    ) -> Option<Statement> {
+        let phi = sides.people.facts.election.as_ref()?.phi();
+        let sheet = history?.sheet.as_ref()?;
+        let area = match &sides.area {
+            Some(area) => area.facts.tally_event?,
+            None => {
+                let signed = Closing::parse(self.file(CLOSING)?).ok()?.statement;
+                self.parse(RecordCheck::Closing, CLOSING, |_| signed.parse::<Statement>())?.area
+            }
+        };
+        Some(Statement::new(phi, sheet, [sides.people.facts.tally_event?, area]))
+    }
+
     /// Checks `closing.json`, which the trustees signed.
     pub(super) fn closing(
         &mut self,
@@ -33,12 +55,13 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         Some(closing)
     }
 
-    /// Checks the strong proof of every trustee who published a share.
+    /// Checks the strong proofs of every trustee who published a share.
     pub(super) fn strong(&mut self, sides: &Sides) {
         let people = &sides.people.facts;
-        let area = &sides.area.facts;
-        let stored: BTreeSet<usize> =
-            self.files.keys().filter_map(|name| files::strong_owner(name)).collect();
+        let area = &sides.weighted().facts;
+        let find_owner =
+            |name: &String| files::strong_owner(name).or_else(|| files::exact_strong_owner(name));
+        let stored: BTreeSet<usize> = self.files.keys().filter_map(find_owner).collect();
         let share_owners = people.shares.keys().chain(area.shares.keys()).copied();
 
         for owner in share_owners.chain(stored).collect::<BTreeSet<_>>() {
@@ -57,35 +80,39 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                     }
                 };
 
-            let Some(bytes) = self.files.get(&file) else {
-                self.fail(RecordCheck::Strong, &file, RecordFault::Missing);
-                continue;
-            };
             let key = people.trustees.owner(owner).and_then(|trustee| trustee.key);
-            let (Some(election), Some(key), Some(people_event), Some(area_event)) =
-                (&people.election, key, people.tally_event, area.tally_event)
-            else {
-                continue;
+            let statement = |has_area: bool| {
+                let side = |event, tally, share| strong::Side { event, tally, share };
+                let area = side(area.tally_event?, &area.tally, area_share);
+                Some(Decryption {
+                    phi: people.election.as_ref()?.phi(),
+                    owner,
+                    key: key?,
+                    people: side(people.tally_event?, &people.tally, people_share),
+                    area: has_area.then_some(area),
+                })
             };
 
-            let decryption = Decryption {
-                phi: election.phi(),
-                owner,
-                key,
-                people: strong::Side {
-                    event: people_event,
-                    tally: &people.tally,
-                    share: people_share,
-                },
-                area: strong::Side { event: area_event, tally: &area.tally, share: area_share },
-            };
-            if let Err(fault) = decryption.verify(bytes) {
-                self.findings.fail(
-                    RecordCheck::Strong,
-                    &file,
-                    RecordFault::Strong { owner, fault },
-                );
+            let has_editions = self.format == RecordFormat::TwoEditions;
+            self.check_proof(&file, statement(!has_editions));
+            if has_editions && self.edition == Edition::Full {
+                self.check_proof(&files::exact_strong(owner), statement(true));
             }
+        }
+    }
+
+    /// `statement` is `None` if an archive lacks a part of it, which its own audit reports.
+    fn check_proof(&mut self, file: &str, statement: Option<Decryption<'_>>) {
+        let fault = match (self.file(file), statement) {
+            (None, _) => Some(RecordFault::Missing),
+            (Some(_), None) => None,
+            (Some(bytes), Some(statement)) => {
+                let owner = statement.owner;
+                statement.verify(bytes).err().map(|fault| RecordFault::Strong { owner, fault })
+            }
+        };
+        if let Some(fault) = fault {
+            self.fail(RecordCheck::Strong, file, fault);
         }
     }
 
@@ -100,24 +127,25 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         participation: Option<Participation>,
         strikes: &[Strike],
     ) -> Option<Decision> {
-        let current = self.files.get(CERTIFICATE)?.as_slice();
-        let (file, bytes) = match self.rulings.first() {
-            Some(first) => (files::RULINGS, first.superseded.as_bytes()),
-            None => (CERTIFICATE, current),
-        };
-
+        self.file(CERTIFICATE)?;
         let opening = setup.opening.as_ref()?;
         let rules = setup.rules.as_ref()?;
         let package = setup.package.as_ref()?;
         let people = result(&sides.people)?;
-        let area = result(&sides.area)?;
+        let area = result(sides.weighted())?;
 
-        let certified = self.digests.iter().filter(|(name, _)| files::is_certified(name));
+        let mut roll = setup.roll.as_ref()?.totals;
+        if self.edition == Edition::Public {
+            roll = InHeadCounts::of(&roll).ok()?.into_unit_areas();
+        }
+
+        let certified =
+            self.digests.iter().chain(&self.withheld).filter(|(name, _)| files::is_certified(name));
         let sources = Sources {
             opening,
             election: sides.people.facts.election.as_ref()?,
             rules,
-            roll: setup.roll.as_ref()?.totals,
+            roll,
             participation: participation?,
             people: &people,
             area: &area,
@@ -135,10 +163,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             }
         };
 
-        self.findings.examine(RecordCheck::Certificate, 1);
-        for fault in expected.faults(bytes, &opening.keys.certificate) {
-            self.findings.fail(classify_fault(&fault), file, fault);
-        }
+        self.check_certificate(setup, strikes, Expected::Original(&expected));
         Some(expected)
     }
 }
@@ -149,20 +174,4 @@ pub(super) fn result(side: &AuditedArchive) -> Option<ElectionResult> {
     Some(ElectionResult {
         result: rows.iter().map(|row| row.iter().map(|number| Count(*number)).collect()).collect(),
     })
-}
-
-/// Attributes a certificate fault to either the outcome check or the certificate check.
-fn classify_fault(fault: &CertificateFault) -> RecordCheck {
-    match fault {
-        CertificateFault::Differs(difference) => {
-            let outcome = ["extent", "items", "participation", "roll"]
-                .iter()
-                .any(|field| difference.path.starts_with(field));
-            if outcome { RecordCheck::Outcome } else { RecordCheck::Certificate }
-        }
-        CertificateFault::NotCounted | CertificateFault::Roll | CertificateFault::Decide(_) => {
-            RecordCheck::Outcome
-        }
-        CertificateFault::Jws(_) | CertificateFault::Json(_) => RecordCheck::Certificate,
-    }
 }

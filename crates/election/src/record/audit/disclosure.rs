@@ -6,33 +6,60 @@ use std::io::{Read, Seek};
 use yepiao_crypto::hash::Digest;
 
 use super::{AuditedRecord, Setup, Work};
-use crate::certificate::CertificateFault;
-use crate::disclosure::{Addendum, Disclosure, Doubt, Facts, LostEntries, Subject};
+use crate::certificate::{CertificateFault, Decision};
+use crate::disclosure::{
+    Addendum, Attested, Disclosure, Doubt, Facts, ItemDisclosure, LostEntries, Subject,
+};
+use crate::head_counts::Edition;
 use crate::json::JsonFault;
 use crate::log::leaf::{Entry, Leaf};
+use crate::log::opening::Keys;
 use crate::log::replay::{Fate, History};
 use crate::log::stage::Standing;
 use crate::paper::check::PaperFault;
 use crate::record::check::RecordCheck;
-use crate::record::files::{CERTIFICATE, LOG, README_EN};
+use crate::record::edition::{PublicSupplement, RecordFormat};
+use crate::record::fault::RecordFault;
+use crate::record::files::{CERTIFICATE, LOG, README_EN, SUPPLEMENT, TURNOUT};
 use crate::record::supplement::Supplement;
+use crate::strike::Strike;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Remembers the facts that a leaf states, and where voting closed.
-    pub(super) fn read_facts(&mut self, bytes: &[u8]) {
+    pub(super) fn read_facts(&mut self, bytes: &[u8], keys: &Keys) {
         // Most leaves are ballots, so avoid parsing them a second time.
-        if !Facts::may_be_in(bytes) && memchr::memmem::find(bytes, br#""close""#).is_none() {
+        let has = |word: &[u8]| memchr::memmem::find(bytes, word).is_some();
+        if !Facts::may_be_in(bytes) && !has(br#""close""#) && !has(br#""facts""#) {
             return;
         }
         // The replay reports malformed leaves.
-        let Ok(leaf) = Leaf::parse(bytes) else { return };
-        if leaf.entry == Entry::Close {
-            self.close_index = Some(leaf.index);
-        }
+        let Ok(Leaf { index, entry, .. }) = Leaf::parse(bytes) else { return };
 
-        if let Err(fault) = Facts::update(&mut self.logged_facts, &leaf.entry) {
-            let path = format!("entry {}.reason", leaf.index);
-            let fault = JsonFault::Shape { path, reason: fault.to_string() };
+        let result = match (self.format, entry) {
+            (_, Entry::Close) => {
+                self.close_index = Some(index);
+                Ok(())
+            }
+            (RecordFormat::Single, Entry::Facts { .. }) => Err(RecordFault::OtherFormat(index)),
+            (RecordFormat::Single, entry) => {
+                Facts::update(&mut self.logged_facts, &entry).map_err(|fault| {
+                    let path = format!("entry {index}.reason");
+                    JsonFault::Shape { path, reason: fault.to_string() }.into()
+                })
+            }
+            (RecordFormat::TwoEditions, Entry::Facts { facts, exact, turnout }) => {
+                self.facts_entry.get_or_insert(index);
+                if self.digests.get(TURNOUT).is_some_and(|digest| *digest != turnout) {
+                    self.fail(RecordCheck::Turnout, TURNOUT, RecordFault::OtherTurnout(index));
+                }
+                self.resolve_facts(*facts, exact, keys).map(|facts| self.logged_facts = Some(facts))
+            }
+            (RecordFormat::TwoEditions, entry) if Facts::are_in_reason(&entry) => {
+                Err(RecordFault::OtherFormat(index))
+            }
+            (RecordFormat::TwoEditions, _) => Ok(()),
+        };
+        if let Err(fault) = result {
             self.fail(RecordCheck::Log, LOG, fault);
         }
     }
@@ -72,22 +99,61 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// Whether this fault is an early time on a sheet that the record declares to be misdated.
     pub(super) fn is_declared(&self, fault: &PaperFault, sheet: &[u8]) -> bool {
         let supplement = self.supplement.as_ref().map(|supplement| &supplement.facts);
-        let Some(facts) = supplement.or(self.logged_facts.as_ref()) else { return false };
+        let declaration = Addendum::SheetMisdated { sheet: Digest::of(sheet) };
+        let mut stated = supplement.into_iter().chain(&self.logged_facts);
 
-        matches!(fault, PaperFault::Early { .. })
-            && facts.addenda.contains(&Addendum::SheetMisdated { sheet: Digest::of(sheet) })
+        self.format == RecordFormat::Single
+            && matches!(fault, PaperFault::Early { .. })
+            && stated.any(|facts| facts.addenda.contains(&declaration))
     }
 
+    /// Returns the supplement as the service signed it.
     pub(super) fn check_supplement(&mut self, setup: &Setup) -> Option<Supplement> {
         let certificate = *self.digests.get(CERTIFICATE)?;
-        let key = &setup.opening.as_ref()?.keys.certificate;
-        let mut supplement = self.parse(RecordCheck::Certificate, README_EN, |readme| {
-            Supplement::read(readme, certificate, key).map_err(CertificateFault::Jws)
-        })??;
+        let keys = &setup.opening.as_ref()?.keys;
+        let key = &keys.certificate;
+        if self.format == RecordFormat::Single {
+            return self.parse(RecordCheck::Certificate, README_EN, |readme| {
+                Supplement::read(readme, certificate, key).map_err(CertificateFault::Jws)
+            })?;
+        }
 
-        let at_count = self.logged_facts.clone().unwrap_or_default();
-        supplement.facts.carry_over(&at_count, self.rulings.last().map(|ruling| &ruling.facts));
-        Some(supplement)
+        let signed = self.parse(RecordCheck::Certificate, SUPPLEMENT, |bytes| {
+            let signed = PublicSupplement::open(bytes, key)?;
+            let is_current = signed.certificate == certificate;
+            is_current.then_some(signed).ok_or(RecordFault::Supplement("certificate"))
+        })?;
+        let facts = signed.facts.clone().into_unit_areas().into();
+        self.attested = Some(Attested { facts, effects: signed.items });
+
+        let facts = self.resolve_facts(signed.facts, signed.exact, keys);
+        let facts = facts.map_err(|fault| self.fail(RecordCheck::Certificate, SUPPLEMENT, fault));
+        Some(Supplement { facts: facts.ok()?, size: signed.size })
+    }
+
+    /// Checks what the supplement says that its facts mean for each item.
+    pub(super) fn check_effects(
+        &mut self,
+        setup: &Setup,
+        decision: Option<&Decision>,
+        strikes: &[Strike],
+    ) {
+        let (Some(attested), Some(supplement), Some(decision), Some(rules)) =
+            (&self.attested, &self.supplement, decision, &setup.rules)
+        else {
+            return;
+        };
+
+        let agrees = if self.edition == Edition::Full {
+            let facts = supplement.facts.clone();
+            let disclosure = Disclosure::of(decision, rules.rules(), strikes, facts, &self.rulings);
+            disclosure.items.iter().map(ItemDisclosure::effect).eq(attested.effects.iter().copied())
+        } else {
+            attested.effects.len() == decision.items.len()
+        };
+        if !agrees {
+            self.fail(RecordCheck::Certificate, SUPPLEMENT, RecordFault::Supplement("items"));
+        }
     }
 }
 
@@ -95,34 +161,67 @@ impl AuditedRecord {
     /// Returns the disclosure of a valid record that has a result. `later` holds any further log
     /// entries, which must have passed [`Self::grown`].
     pub fn disclosure(&self, later: &[String]) -> Option<Disclosure> {
+        let later = self.find_later_facts(later);
+        // Later entries have only head counts, so even a full record cannot weigh them.
+        let is_public = self.report.edition == Edition::Public
+            || (self.report.format == RecordFormat::TwoEditions && later.is_some());
+        self.weigh_facts(later, if is_public { Edition::Public } else { Edition::Full })
+    }
+
+    /// Like [`Self::disclosure`], but in head counts even for a full record of version 4.
+    pub fn public_disclosure(&self, later: &[String]) -> Option<Disclosure> {
+        self.weigh_facts(self.find_later_facts(later), Edition::Public)
+    }
+
+    fn weigh_facts(&self, later: Option<Facts>, edition: Edition) -> Option<Disclosure> {
+        let (decision, attested) = match edition {
+            Edition::Full => (self.decision.clone()?, None),
+            Edition::Public => {
+                let decision = self.public.as_ref()?.decision.with_unit_areas().ok()?;
+                (decision, Some(self.attested.as_ref()?))
+            }
+        };
         let subject = Subject {
-            decision: self.decision.as_ref().filter(|_| self.report.is_valid())?,
+            decision: Some(&decision).filter(|_| self.report.is_valid())?,
             ranking: self.ranking?,
             strikes: &self.strikes,
             rulings: &self.rulings,
             is_record: true,
+            attested,
         };
 
+        let (mut proven, mut signed) = self.collect_facts();
+        if edition == Edition::Public {
+            proven = proven.with_unit_areas().ok()?;
+            signed = Some(signed?.with_unit_areas().ok()?);
+        }
+
+        let mut stated = later.or_else(|| signed.clone());
+        // Later entries carry no signature of their own, so they can add doubts but not clear any.
+        if let (Some(stated), Some(signed)) = (&mut stated, &signed) {
+            stated.carry_over(signed, None);
+            stated.include(signed);
+        }
+        Some(Disclosure::weigh(&subject, stated, &proven))
+    }
+
+    /// Returns the facts that the record proves, and the latest that it has a signature for.
+    fn collect_facts(&self) -> (Facts, Option<Facts>) {
         let mut proven = self.proven_facts.clone();
         proven.add(Doubt::Lost, self.lost_votes.map(|lost| lost.uncounted).unwrap_or_default());
         // A period that was shortened stays shortened, whatever the service states afterwards.
         proven.periods.extend(self.logged_facts.iter().flat_map(|facts| facts.periods.clone()));
 
-        let supplement = self.supplement.as_ref().map(|supplement| &supplement.facts);
+        let ruled = self.rulings.last().map(|ruling| &ruling.facts);
+        let supplement = self.supplement.clone().map(|Supplement { mut facts, .. }| {
+            facts.carry_over(&self.logged_facts.clone().unwrap_or_default(), ruled);
+            facts
+        });
         // Rulings cannot carry addenda, so those in the log still apply after one.
-        let logged = supplement.or(self.logged_facts.as_ref());
+        let logged = supplement.as_ref().or(self.logged_facts.as_ref());
         proven.addenda.splice(..0, logged.iter().flat_map(|facts| facts.addenda.clone()));
 
-        let ruled = self.rulings.last().map(|ruling| &ruling.facts);
-        let signed = supplement.or(ruled).or(logged);
-        let mut stated = self.find_later_facts(later).or_else(|| signed.cloned());
-        // Later entries carry no signature of their own, so they can add doubts but not clear any.
-        if let (Some(stated), Some(signed)) = (&mut stated, signed) {
-            stated.carry_over(signed, None);
-            stated.include(signed);
-        }
-
-        Some(Disclosure::weigh(&subject, stated, &proven))
+        (proven, supplement.as_ref().or(ruled).or(logged).cloned())
     }
 
     /// Finds the latest facts that are newer than the record's log, rulings and supplement.
@@ -136,8 +235,14 @@ impl AuditedRecord {
             .collect();
 
         let mut latest = None;
-        for entry in entries.values() {
-            Facts::update(&mut latest, entry).ok()?;
+        for entry in entries.into_values() {
+            match (self.report.format, entry) {
+                (RecordFormat::Single, entry) => Facts::update(&mut latest, &entry).ok()?,
+                (RecordFormat::TwoEditions, Entry::Facts { facts, .. }) => {
+                    latest = Some(Facts::from(facts.into_unit_areas()));
+                }
+                (RecordFormat::TwoEditions, _) => {}
+            }
         }
         latest.filter(|facts| facts.corrections >= self.rulings.len())
     }

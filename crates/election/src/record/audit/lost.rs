@@ -67,7 +67,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             voters.remove(voted);
         }
 
-        let listed = voters.iter().filter_map(|voter| sides.area.facts.credentials.find(voter));
+        let listed =
+            voters.iter().filter_map(|voter| sides.weighted().facts.credentials.find(voter));
         let uncounted =
             Weight::sum(listed.map(|(_, entry)| Weight { people: 1, area: entry.weight }))?;
         Some(LostVotes { receipts: texts.len(), uncounted })

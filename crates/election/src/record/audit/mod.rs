@@ -5,9 +5,13 @@
 //! both archives in parallel (each ballot is checked once for both), then the logged ballots, from
 //! which both archives are rebuilt and compared. This takes about 400 bytes of memory per ballot,
 //! in addition to the archive audits ([`crate::audit`]).
+//!
+//! A public record goes through the same checks, with an area of 1 for every voter.
 
+mod certificates;
 mod count;
 mod disclosure;
+mod editions;
 mod envelopes;
 mod lost;
 mod rebuild;
@@ -20,6 +24,8 @@ mod votes;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Read, Seek};
 
+pub use certificates::PublicResult;
+use editions::ExactDocuments;
 use streams::MaybeStream;
 use strikes::Notices;
 use yepiao_crypto::elgamal::Ciphertext;
@@ -27,6 +33,7 @@ use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 
 use super::check::RecordCheck;
+use super::edition::{PublicRuling, RecordFormat};
 use super::fault::{RecordFault, Side};
 use super::files::{self, CERTIFICATE, CLOSING, MANIFEST};
 use super::manifest::{Manifest, ManifestFault};
@@ -34,10 +41,13 @@ use super::reader::Record;
 use super::remarks::{RecordFacts, Remarks};
 use super::report::{LogCounts, RecordFindings, RecordReport, RecordStage};
 use super::supplement::Supplement;
-use crate::audit::{AuditedArchive, Progress, Stage, audit_pair};
+use crate::audit::{AuditedArchive, Progress, Stage, audit_alone, audit_pair};
 use crate::certificate::{CountedItem, Decision};
-use crate::disclosure::Facts;
+use crate::channels::public_turnout::PublicTurnout;
+use crate::credential::CredentialList;
+use crate::disclosure::{Attested, Facts};
 use crate::envelope::{EnvelopeNote, Note};
+use crate::head_counts::Edition;
 use crate::log::closing::{Closing, Statement};
 use crate::log::leaf::State;
 use crate::log::loss::{Loss, LostVotes};
@@ -60,9 +70,11 @@ pub struct AuditedRecord {
     /// The announced agenda, if it could be parsed.
     pub agenda: Option<Agenda>,
     /// The expected certificate, recomputed from the totals after any recount. An item that was
-    /// annulled keeps its figures, so check [`Self::annulled`] too.
+    /// annulled keeps its figures, so check [`Self::annulled`] too. A public record has none.
     pub decision: Option<Decision>,
-    /// The tallies to sign and decrypt. `None` unless the record has no fault.
+    /// The checked public certificate, in either edition of version 4.
+    pub public: Option<PublicResult>,
+    /// The tallies to sign and decrypt. `None` unless this is a full record without faults.
     pub decryption: Option<ToDecrypt>,
     /// The hashes of all readable leaves, used to check saved checkpoints and receipts.
     pub leaf_hashes: Vec<Digest>,
@@ -78,10 +90,15 @@ pub struct AuditedRecord {
     boxed_envelopes: usize,
     /// The losses that the log declares after a restore from backup.
     pub losses: Vec<Loss>,
-    /// The lost ballots whose receipts were handed in.
+    /// The lost ballots whose receipts were handed in. In a public record, each has an area of 1.
     pub lost_votes: Option<LostVotes>,
-    /// The rulings that corrected the result.
+    /// The rulings that corrected the result. In a full record, their documents are the exact ones.
     pub rulings: Vec<Ruling>,
+    /// The same rulings with the sheets and certificates that `rulings.jsonl` has.
+    pub rulings_as_written: Vec<Ruling>,
+    /// The voters' areas, in a full record.
+    areas: Option<CredentialList>,
+    attested: Option<Attested>,
     /// The last facts that the log states.
     logged_facts: Option<Facts>,
     supplement: Option<Supplement>,
@@ -125,6 +142,11 @@ impl AuditedRecord {
         self.boxed_envelopes
     }
 
+    /// The area with which a voter's ballot was counted. Only a full record shows it.
+    pub fn area_of(&self, credential: &Encoding) -> Option<u64> {
+        Some(self.areas.as_ref()?.find(credential)?.1.weight)
+    }
+
     /// Finds the ballot with this leaf index.
     pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
         self.ballots
@@ -137,6 +159,8 @@ impl AuditedRecord {
 /// The tallies that trustees agree on and decrypt, with everything needed for it. All of it was
 /// recomputed.
 pub struct ToDecrypt {
+    /// The record's format, which decides the proofs that a trustee sends.
+    pub format: RecordFormat,
     /// The opening.
     pub opening: Opening,
     /// The election.
@@ -171,27 +195,27 @@ pub fn audit<R: Read + Seek + Send>(
         logged_facts: None,
         supplement: None,
         rulings: Vec::new(),
+        format: RecordFormat::Single,
+        edition: Edition::Full,
+        withheld: BTreeMap::new(),
+        documents: ExactDocuments::default(),
+        facts_entry: None,
+        turnout: None,
+        public_rulings: Vec::new(),
+        exact_certificate: None,
+        attested: None,
+        public: None,
     };
 
     work.check_container();
     work.load();
-    work.load_rulings();
+    work.find_edition();
     let setup = work.setup();
+    work.load_rulings(&setup);
     let history = work.log(&setup);
     progress(Progress { bytes: work.read, ballots: 0 });
 
-    let mut streams =
-        [Side::People, Side::Area].map(|side| MaybeStream(record.stream(side.file())));
-    let before = work.read;
-    let [people_stream, area_stream] = &mut streams;
-    let [people, area] = audit_pair(people_stream, area_stream, &mut |now| {
-        progress(Progress { bytes: before.saturating_add(now.bytes), ballots: now.ballots });
-    });
-    for (side, stream) in [Side::People, Side::Area].into_iter().zip(streams) {
-        work.finish(side.file(), stream);
-    }
-    let sides = Sides { people, area };
-
+    let sides = work.audit_archives(progress);
     work.opening(&setup, &sides);
     work.check_pair(&sides);
     work.listed(history.as_ref(), &sides);
@@ -200,20 +224,27 @@ pub fn audit<R: Read + Seek + Send>(
     AuditedRecord { lost_votes, ..work.close(setup, history, sides) }
 }
 
-/// Both archives.
+/// The record's archives.
 struct Sides {
     people: AuditedArchive,
-    area: AuditedArchive,
+    /// `None` in a public record.
+    area: Option<AuditedArchive>,
 }
 
 impl Sides {
-    fn each(&self) -> [(Side, &AuditedArchive); 2] {
-        [(Side::People, &self.people), (Side::Area, &self.area)]
+    fn each(&self) -> impl Iterator<Item = (Side, &AuditedArchive)> {
+        let area = self.area.as_ref().map(|area| (Side::Area, area));
+        std::iter::once((Side::People, &self.people)).chain(area)
+    }
+
+    /// The archive that has the voters' areas, which are all 1 in a public record.
+    fn weighted(&self) -> &AuditedArchive {
+        self.area.as_ref().unwrap_or(&self.people)
     }
 
     /// The later stage of the two.
     fn stage(&self) -> Stage {
-        self.people.report.stage.max(self.area.report.stage)
+        self.people.report.stage.max(self.weighted().report.stage)
     }
 }
 
@@ -246,6 +277,22 @@ struct Work<'r, R> {
     logged_facts: Option<Facts>,
     supplement: Option<Supplement>,
     rulings: Vec<Ruling>,
+    format: RecordFormat,
+    edition: Edition,
+    /// The digests of the files that a public record leaves out.
+    withheld: BTreeMap<String, Digest>,
+    documents: ExactDocuments,
+    /// The index of the first `facts` entry.
+    facts_entry: Option<u64>,
+    /// The checked `turnout.json` of version 4.
+    turnout: Option<PublicTurnout>,
+    public_rulings: Vec<PublicRuling>,
+    /// The exact document of `certificate.jws`.
+    exact_certificate: Option<String>,
+    /// The public supplement.
+    attested: Option<Attested>,
+    /// The last public certificate that was checked, if it was right.
+    public: Option<PublicResult>,
 }
 
 impl<R: Read + Seek + Send> Work<'_, R> {
@@ -284,6 +331,26 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 }
             }
         }
+    }
+
+    fn audit_archives(&mut self, progress: &mut dyn FnMut(Progress)) -> Sides {
+        let record = self.record;
+        let [mut people_stream, mut area_stream] =
+            [Side::People, Side::Area].map(|side| MaybeStream(record.stream(side.file())));
+        let before = self.read;
+        let report = &mut |now: Progress| {
+            progress(Progress { bytes: before.saturating_add(now.bytes), ballots: now.ballots });
+        };
+
+        let sides = if self.edition == Edition::Public {
+            Sides { people: audit_alone(&mut people_stream, report), area: None }
+        } else {
+            let [people, area] = audit_pair(&mut people_stream, &mut area_stream, report);
+            Sides { people, area: Some(area) }
+        };
+        self.finish(Side::People.file(), people_stream);
+        self.finish(Side::Area.file(), area_stream);
+        sides
     }
 
     /// Reads the rest of a streamed file, and records its digest and any fault.
@@ -329,6 +396,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         let container = self.record.container();
         for (name, digest) in &manifest.files {
+            if self.withheld.contains_key(name) {
+                continue;
+            }
             if !container.lists(name) || name == MANIFEST {
                 self.findings.fail(
                     RecordCheck::Manifest,
@@ -375,24 +445,27 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// Checks that the record has exactly the files that its stage requires. `counted` is true if
     /// the log has, or should have, the paper tally sheet.
     fn check_required_files(&mut self, stage: RecordStage, counted: bool) {
-        let later = [(CLOSING, RecordStage::Signed), (CERTIFICATE, RecordStage::Counted)];
-        self.findings.examine(RecordCheck::Files, self.record.container().names().count());
-
         let container = self.record.container();
-        for name in files::ALWAYS {
-            match (container.lists(name), counted || name != files::PAPER) {
-                (false, true) => self.findings.fail(RecordCheck::Files, name, RecordFault::Missing),
-                (true, false) => self.findings.fail(RecordCheck::Files, name, RecordFault::Extra),
-                _ => {}
-            }
-        }
+        self.findings.examine(RecordCheck::Files, container.names().count());
 
-        if container.lists(files::RULINGS) && stage != RecordStage::Counted {
-            self.findings.fail(RecordCheck::Files, files::RULINGS, RecordFault::Extra);
-        }
+        let has_editions = self.format == RecordFormat::TwoEditions;
+        let is_counted = stage == RecordStage::Counted;
+        let always = files::ALWAYS.map(|name| (name, counted || name != files::PAPER));
+        let rulings = (!is_counted).then_some((files::RULINGS, false));
+        let later = [
+            (CLOSING, stage >= RecordStage::Signed),
+            (CERTIFICATE, is_counted),
+            (files::SUPPLEMENT, has_editions && is_counted),
+            (files::APPROVALS, has_editions),
+            (files::DOCUMENTS, has_editions && counted),
+        ];
+        let misplaced = container
+            .names()
+            .filter(|name| !has_editions && files::exact_strong_owner(name).is_some())
+            .map(|name| (name, false));
 
-        for (name, from) in later {
-            match (container.lists(name), stage >= from) {
+        for (name, is_required) in always.into_iter().chain(rulings).chain(later).chain(misplaced) {
+            match (container.lists(name) || self.withheld.contains_key(name), is_required) {
                 (false, true) => self.findings.fail(RecordCheck::Files, name, RecordFault::Missing),
                 (true, false) => self.findings.fail(RecordCheck::Files, name, RecordFault::Extra),
                 _ => {}
@@ -420,7 +493,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         self.supplement = self.check_supplement(&setup);
         let paper = self.check_paper(&setup, history.as_ref(), &sides);
         let (lines, participation) = self.check_channels(&setup, history.as_ref(), &sides);
-        let statement = statement(history.as_ref(), &sides);
+        let statement = self.compute_statement(history.as_ref(), &sides);
         let closing = self.closing(statement.as_ref(), &sides);
         self.strong(&sides);
         let strikes = self.check_strikes(&setup, history.as_ref());
@@ -431,6 +504,13 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             self.check_rulings(&setup, history.as_ref(), &sides, paper.as_ref(), &strikes, original)
         });
         let outcome = correction.map(|correction| correction.decision).or(outcome);
+        self.check_effects(&setup, outcome.as_ref(), &strikes);
+        self.check_documents_are_named();
+
+        // In a public record, these have areas of 1, which must not reach a report.
+        let is_full = self.edition == Edition::Full;
+        let outcome = outcome.filter(|_| is_full);
+        let participation = participation.filter(|_| is_full);
         let cosigned = self.check_checkpoint(&setup, history.as_ref());
 
         let ballots_by_level = history
@@ -440,7 +520,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let remarks = match (&history, &setup.rules) {
             // The remarks depend on the rule set.
             (Some(history), Some(rules)) => Remarks::of(&RecordFacts {
-                areas: &sides.area.facts.credentials,
+                areas: &sides.weighted().facts.credentials,
                 history,
                 opening: setup.opening.as_ref(),
                 roll: setup.roll.as_ref().map(|roll| roll.totals),
@@ -467,11 +547,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             _ => true,
         });
 
-        let Sides { people, area } = sides;
         let history = history.unwrap_or_default();
         let mut proven_facts = Facts::default();
         proven_facts.addenda.extend(lost_entries);
-        proven_facts.add_voids(&history, &area.facts.credentials);
+        proven_facts.add_voids(&history, &sides.weighted().facts.credentials);
+
+        let Sides { people, area } = sides;
+        let (area_report, area) = area.map(|area| (area.report, area.facts)).unzip();
+        let (area_tally, areas) = area.map(|area| (area.tally, area.credentials)).unzip();
 
         let count = |items: usize| u64::try_from(items).unwrap_or(u64::MAX);
         let log = LogCounts {
@@ -482,13 +565,16 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         };
         let report = RecordReport {
             checks,
-            archives: [people.report, area.report],
+            format: self.format,
+            edition: self.edition,
+            archives: std::iter::once(people.report).chain(area_report).collect(),
             stage,
             opening: setup.opening.clone(),
             log,
             voids: history.voids,
             cancelled: history.cancelled,
             participation,
+            public_participation: self.turnout.map(|turnout| turnout.participation),
             outcome: outcome
                 .as_ref()
                 .filter(|_| annulled_items(&self.rulings).is_empty())
@@ -499,15 +585,16 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             cosigned,
         };
 
-        let decryption = match (report.is_valid(), setup.opening, people.facts.election, statement)
-        {
-            (true, Some(opening), Some(election), Some(statement)) => Some(ToDecrypt {
+        let area_tally = area_tally.filter(|_| report.is_valid());
+        let decryption = match (area_tally, setup.opening, people.facts.election, statement) {
+            (Some(area_tally), Some(opening), Some(election), Some(statement)) => Some(ToDecrypt {
+                format: self.format,
                 opening,
                 election,
                 trustees: people.facts.trustees,
                 trustees_json: people.facts.setup.trustees,
                 statement,
-                tallies: [people.facts.tally, area.facts.tally],
+                tallies: [people.facts.tally, area_tally],
                 closing,
             }),
             _ => None,
@@ -517,6 +604,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             report,
             agenda: setup.package,
             decision: outcome,
+            public: self.public,
             decryption,
             leaf_hashes: history.leaf_hashes,
             log_stage: history.stage,
@@ -527,7 +615,15 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             strikes,
             boxed_envelopes: envelopes.iter().filter(|note| note.ballot_box.is_some()).count(),
             envelopes: envelopes.into_iter().map(Note::without_box).collect(),
+            rulings_as_written: match self.format {
+                RecordFormat::Single => self.rulings.clone(),
+                RecordFormat::TwoEditions => {
+                    self.public_rulings.into_iter().map(PublicRuling::into_unit_areas).collect()
+                }
+            },
             rulings: self.rulings,
+            areas,
+            attested: self.attested,
             logged_facts: self.logged_facts,
             supplement: self.supplement,
             proven_facts,
@@ -538,15 +634,4 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             ranking: setup.rules.map(|rules| rules.rules().ranking.value),
         }
     }
-}
-
-/// Computes the statement that the trustees must sign.
-fn statement(history: Option<&History>, sides: &Sides) -> Option<Statement> {
-    let phi = sides.people.facts.election.as_ref()?.phi();
-    let sheet = history?.sheet.as_ref()?;
-    Some(Statement::new(
-        phi,
-        sheet,
-        [sides.people.facts.tally_event?, sides.area.facts.tally_event?],
-    ))
 }

@@ -73,12 +73,11 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
             );
 
             let counting = matcher.check_chunk(sides, &chunk);
-            if let Some([people, area]) = &mut rebuilt {
+            if let Some(writers) = &mut rebuilt {
                 let write = |writer: &mut Rebuilder<'r, R>| {
                     counting.iter().try_for_each(|ballot| writer.ballot(ballot).map(drop))
                 };
-                let (first, second) = rayon::join(|| write(people), || write(area));
-                if let Err(error) = first.and(second) {
+                if let Err(error) = writers.par_iter_mut().try_for_each(write) {
                     self.report_write_error(PEOPLE, &error);
                     rebuilt = None;
                 }
@@ -105,7 +104,7 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
 
     /// Finishes the comparison for a poll that was cancelled during voting. Its archives have
     /// ballots but no tally.
-    fn end_cancelled(&mut self, writers: [Rebuilder<'r, R>; 2], sides: &Sides) {
+    fn end_cancelled(&mut self, writers: Vec<Rebuilder<'r, R>>, sides: &Sides) {
         for (writer, (side, audited)) in writers.into_iter().zip(sides.each()) {
             self.findings.examine(RecordCheck::Rebuilt, audited.facts.ballots.len());
             match writer.into_inner().whole_difference() {
@@ -123,7 +122,7 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
     }
 
     /// Writes the encrypted tallies, and reports the first byte in which an archive differs.
-    fn end(&mut self, writers: [Rebuilder<'r, R>; 2], sides: &Sides) {
+    fn end(&mut self, writers: Vec<Rebuilder<'r, R>>, sides: &Sides) {
         for (mut writer, (side, audited)) in writers.into_iter().zip(sides.each()) {
             let file = side.file();
             self.findings.examine(RecordCheck::Rebuilt, audited.facts.ballots.len());
@@ -155,10 +154,10 @@ fn start_archives<'r, R: Read + Seek>(
     record: &'r Record<R>,
     history: &History,
     sides: &Sides,
-) -> Option<Result<[Rebuilder<'r, R>; 2], WriteError>> {
+) -> Option<Result<Vec<Rebuilder<'r, R>>, WriteError>> {
     let time = history.timestamp()?;
     let shared = &sides.people.facts.setup;
-    let create = |side: Side, audited: &AuditedArchive| {
+    let create = |(side, audited): (Side, &AuditedArchive)| {
         let setup = SetupFiles {
             election: &shared.election,
             trustees: &shared.trustees,
@@ -166,8 +165,7 @@ fn start_archives<'r, R: Read + Seek>(
         };
         Writer::create(Compare::new(MaybeStream(record.stream(side.file()))), time, setup)
     };
-    let people = create(Side::People, &sides.people);
-    Some(people.and_then(|people| Ok([people, create(Side::Area, &sides.area)?])))
+    Some(sides.each().map(create).collect())
 }
 
 /// Reading stops after this many faults, because each one is held in memory.

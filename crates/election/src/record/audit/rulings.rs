@@ -2,31 +2,53 @@
 
 use std::io::{Read, Seek};
 
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use yepiao_crypto::ed25519::VerifyingKey;
+
+use super::certificates::Expected;
 use super::count::result;
 use super::{Setup, Sides, Work};
-use crate::certificate::{Decision, find_differences};
+use crate::certificate::Decision;
 use crate::channels::turnout::paper_voters;
+use crate::head_counts::Edition;
+use crate::jcs::{from_jcs, parse_lines};
 use crate::json::JsonFault;
+use crate::log::opening::Opening;
 use crate::log::replay::History;
 use crate::paper::Sheet;
 use crate::paper::check::content_faults;
 use crate::record::check::RecordCheck;
+use crate::record::edition::{PublicRuling, PublicSheet, RecordFormat};
 use crate::record::files::{CERTIFICATE, RULINGS};
-use crate::ruling::{self, Basis, Correction, MAX_RULINGS, Remedy, RulingError};
+use crate::ruling::{Basis, Correction, MAX_RULINGS, Remedy, RulingError};
 use crate::strike::Strike;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
-    /// Reads the rulings, if there are any.
-    pub(super) fn load_rulings(&mut self) {
-        let parse = |bytes: &[u8]| {
-            let lines = bytes.split_inclusive(|byte| *byte == b'\n').count();
-            if (1..=MAX_RULINGS).contains(&lines) {
-                ruling::parse(bytes)
-            } else {
-                Err(JsonFault::Shape { path: ".".into(), reason: RulingError::Count.to_string() })
+    /// Reads the rulings, if there are any, and finds the exact certificate that follows them.
+    pub(super) fn load_rulings(&mut self, setup: &Setup) {
+        if self.format == RecordFormat::Single {
+            let rulings = self.parse(RecordCheck::Certificate, RULINGS, parse_rulings);
+            self.rulings = rulings.unwrap_or_default();
+            return;
+        }
+
+        let Some(Opening { keys, .. }) = &setup.opening else { return };
+        let public: Vec<PublicRuling> =
+            self.parse(RecordCheck::Certificate, RULINGS, parse_rulings).unwrap_or_default();
+        match public.iter().map(|ruling| self.resolve_ruling(ruling, keys)).collect() {
+            Ok(rulings) => (self.rulings, self.public_rulings) = (rulings, public),
+            Err(fault) => self.fail(RecordCheck::Certificate, RULINGS, fault),
+        }
+
+        if self.edition == Edition::Full
+            && let Some(certificate) = self.files.get(CERTIFICATE).cloned()
+        {
+            match self.find_exact_certificate(&certificate, keys) {
+                Ok(exact) => self.exact_certificate = Some(exact),
+                Err(fault) => self.fail(RecordCheck::Certificate, CERTIFICATE, fault),
             }
-        };
-        self.rulings = self.parse(RecordCheck::Certificate, RULINGS, parse).unwrap_or_default();
+        }
     }
 
     /// Applies each ruling to the `original` result, and returns the result after the last one.
@@ -45,7 +67,6 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         // The original result needed all of these, so none of them can be missing.
         let history = history?;
-        let current = self.files.get(CERTIFICATE)?.as_slice();
         let basis = Basis {
             opening: setup.opening.as_ref()?,
             election: sides.people.facts.election.as_ref()?,
@@ -53,18 +74,26 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             rules: setup.rules.as_ref()?,
             strikes,
             people: &result(&sides.people)?,
-            area: &result(&sides.area)?,
+            area: &result(sides.weighted())?,
             sheet: sheet?,
         };
-        let voters = paper_voters(history, &sides.area.facts.credentials).ok()?;
+        let voters = paper_voters(history, &sides.weighted().facts.credentials).ok()?;
         let areas: Vec<u64> = voters.iter().map(|(_, weight)| weight.area).collect();
 
+        let open_sheet: fn(&[u8], &VerifyingKey) -> _ = match self.edition {
+            Edition::Full => Sheet::open,
+            Edition::Public => {
+                |bytes, key| Ok(PublicSheet::open(bytes, key)?.sheet.into_unit_areas())
+            }
+        };
+
         let mut latest = None;
-        for (line, ruling) in (1_usize..).zip(&self.rulings) {
-            self.findings.examine(RecordCheck::Certificate, 1);
-            let correction = match Correction::of(&basis, original, self.rulings.get(..line)?) {
+        for line in 1..=self.rulings.len() {
+            let rulings = self.rulings.get(..line)?;
+            let correction = match Correction::of(&basis, original, rulings, open_sheet) {
                 Ok(correction) => correction,
                 Err(fault) => {
+                    self.findings.examine(RecordCheck::Certificate, 1);
                     let path = format!("line {line}");
                     let fault = JsonFault::Shape { path, reason: fault.to_string() };
                     self.findings.fail(RecordCheck::Certificate, RULINGS, fault);
@@ -72,7 +101,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 }
             };
 
-            if let Remedy::Recount { sheet } = &ruling.remedy {
+            if let Remedy::Recount { sheet } = &rulings.last()?.remedy {
                 let mut faults =
                     content_faults(&correction.sheet, basis.election, history.closed, &areas);
                 faults.retain(|fault| !self.is_declared(fault, sheet.as_bytes()));
@@ -81,17 +110,18 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 }
             }
 
-            let (file, certificate) = match self.rulings.get(line) {
-                Some(next) => (RULINGS, next.superseded.as_bytes()),
-                None => (CERTIFICATE, current),
-            };
-            let key = &basis.opening.keys.certificate;
-            let faults = find_differences(certificate, key, &correction, None);
-            for fault in faults.unwrap_or_else(|fault| vec![fault]) {
-                self.findings.fail(RecordCheck::Certificate, file, fault);
-            }
+            self.check_certificate(setup, strikes, Expected::Corrected(line, &correction));
             latest = Some(correction);
         }
         latest
+    }
+}
+
+fn parse_rulings<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Result<Vec<T>, JsonFault> {
+    let lines = bytes.split_inclusive(|byte| *byte == b'\n').count();
+    if (1..=MAX_RULINGS).contains(&lines) {
+        parse_lines(bytes, from_jcs)
+    } else {
+        Err(JsonFault::Shape { path: ".".into(), reason: RulingError::Count.to_string() })
     }
 }

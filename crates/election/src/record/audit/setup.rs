@@ -11,6 +11,7 @@ use crate::jcs::from_jcs;
 use crate::log::opening::{Materials, Named, Opening, OpeningFault};
 use crate::package::{Agenda, AgendaFault, AgendaProblem};
 use crate::record::check::RecordCheck;
+use crate::record::edition::RecordFormat;
 use crate::record::fault::RecordFault;
 use crate::record::files::{AREA, OPENING, PACKAGE, PEOPLE, ROLL, RULES};
 use crate::roll::{Counting, MaskedRoll, MaskedUnit, UnitUse};
@@ -42,7 +43,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// Checks the opening against everything it names.
     pub(super) fn opening(&mut self, setup: &Setup, sides: &Sides) {
         let people = &sides.people.facts;
-        let area = &sides.area.facts;
+        let area = &sides.weighted().facts;
         for (side, audited) in sides.each() {
             self.check_threshold(side.file(), &audited.facts.trustees);
         }
@@ -55,6 +56,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             self.findings.examine(RecordCheck::Package, package.items.len());
             for fault in package.faults(opening, rules, election.parameters()) {
                 self.fail(RecordCheck::Package, PACKAGE, fault);
+            }
+            if package.version >= 3 && self.format == RecordFormat::Single {
+                self.fail(RecordCheck::Package, PACKAGE, RecordFault::PackageVersion);
             }
             let households = setup.roll.as_ref().map(MaskedRoll::households);
             if let Some(Err(fault)) =
@@ -77,10 +81,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         // Missing files are reported by `check_required_files`.
         let digest = |file: &str, opened: Digest| self.digests.get(file).copied().unwrap_or(opened);
         let listed = || area.credentials.entries().iter().map(|entry| entry.weight).collect();
-        let areas: Vec<u64> = setup
-            .roll
-            .as_ref()
-            .map_or_else(listed, |roll| roll.voters.iter().map(|voter| voter.area).collect());
+        let is_full = sides.area.is_some();
+        let areas: Vec<u64> = setup.roll.as_ref().map_or_else(listed, |roll| {
+            roll.voters.iter().map(|voter| if is_full { voter.area } else { 1 }).collect()
+        });
+        let area_list =
+            if is_full { Digest::of(&area.setup.credentials) } else { opening.credentials.area };
         let materials = Materials {
             election,
             trustees: Digest::of(&people.setup.trustees),
@@ -89,7 +95,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             masked_roll: digest(ROLL, opening.masked_roll),
             areas: &areas,
             people: (&people.credentials, Digest::of(&people.setup.credentials)),
-            area: (&area.credentials, Digest::of(&area.setup.credentials)),
+            area: (&area.credentials, area_list),
         };
 
         for fault in opening.faults(&materials) {

@@ -9,8 +9,10 @@ use super::streams::{Lines, MAX_LEAF, MIN_LEAF, MaybeStream};
 use super::{Setup, Sides, Work};
 use crate::channels;
 use crate::channels::line::Line;
+use crate::channels::public_turnout::PublicTurnout;
 use crate::channels::turnout::{Participation, paper_voters};
 use crate::credential::Credential;
+use crate::head_counts::Edition;
 use crate::log::checkpoint::Checkpoint;
 use crate::log::leaf::{Entry, Leaf};
 use crate::log::loss::Loss;
@@ -19,6 +21,7 @@ use crate::log::replay::{History, Replay};
 use crate::log::rules::Rules;
 use crate::paper::{self, Sheet};
 use crate::record::check::RecordCheck;
+use crate::record::edition::RecordFormat;
 use crate::record::fault::RecordFault;
 use crate::record::files::{AREA, CHANNELS, CHECKPOINT, LOG, LOSSES, PAPER, TURNOUT};
 
@@ -43,7 +46,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 Some(Ok(line)) if line.len() >= MIN_LEAF && replay.faults() < MAX_FAULTS => {
                     replay.read(&line);
                     self.notices.read(&line);
-                    self.read_facts(&line);
+                    self.read_facts(&line, &opening.keys);
                     let (declared, others) =
                         losses.into_iter().partition(|loss| declares_loss(&line, loss));
                     self.losses.extend::<Vec<Loss>>(declared);
@@ -74,6 +77,17 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         // If a poll is cancelled before its count, the envelopes stay sealed.
         if history.sheet.is_none() && history.cancelled.is_none() {
             self.fail(RecordCheck::Log, LOG, RecordFault::NoSheet);
+        }
+        if self.format == RecordFormat::TwoEditions
+            && let Some(sheet) = &history.sheet
+            && self.facts_entry.is_none_or(|facts| facts >= sheet.size)
+        {
+            self.fail(RecordCheck::Log, LOG, RecordFault::NoFacts);
+        }
+        if setup.package.as_ref().is_some_and(|package| package.paper_only == Some(true)) {
+            for ballot in &history.ballots {
+                self.fail(RecordCheck::Log, LOG, RecordFault::PaperOnly(ballot.index));
+            }
         }
         let logged_opening = history.opening.as_ref().map(|(digest, _)| *digest);
         if logged_opening.is_none() || logged_opening != opening.digest().ok() {
@@ -147,10 +161,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         signed.iter().map(|signed| signed.key.name().to_owned()).collect()
     }
 
-    /// Checks that both archives belong to the same election.
+    /// Checks that both archives belong to the same election. A public record has only one.
     pub(super) fn check_pair(&mut self, sides: &Sides) {
         let people = &sides.people;
-        let area = &sides.area;
+        let area = sides.weighted();
         if people.facts.election.is_none() || area.facts.election.is_none() {
             return;
         }
@@ -189,12 +203,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         history: Option<&History>,
         sides: &Sides,
     ) -> Option<Sheet> {
-        let key = setup.opening.as_ref()?.keys.paper;
-        let sheet = self.parse(RecordCheck::Paper, PAPER, |bytes| Sheet::open(bytes, &key))?;
+        let keys = &setup.opening.as_ref()?.keys;
+        let bytes = &self.files.get(PAPER)?.clone();
+        let opened = self.open_sheet(bytes, keys);
+        let (sheet, _) =
+            opened.map_err(|fault| self.fail(RecordCheck::Paper, PAPER, fault)).ok()?;
         let history = history?;
         let election = sides.people.facts.election.as_ref()?;
-        let bytes = self.file(PAPER)?;
-        let credentials = &sides.area.facts.credentials;
+        let credentials = &sides.weighted().facts.credentials;
 
         // The totals cannot be checked unless the paper voters' areas are known.
         let areas: Vec<u64> = match paper_voters(history, credentials) {
@@ -225,8 +241,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         history: Option<&History>,
         sides: &Sides,
     ) -> (Vec<Line>, Option<Participation>) {
-        let lines = self.parse(RecordCheck::Annex, CHANNELS, channels::line::parse);
-        let stated = self.parse(RecordCheck::Turnout, TURNOUT, Participation::parse);
+        let lines = self.read_lines(setup.opening.as_ref().map(|opening| &opening.keys));
+        let stated = self.parse(RecordCheck::Turnout, TURNOUT, {
+            let format = self.format;
+            move |bytes| match format {
+                RecordFormat::Single => Participation::parse(bytes).map(StatedTurnout::Exact),
+                RecordFormat::TwoEditions => PublicTurnout::parse(bytes).map(StatedTurnout::Public),
+            }
+        });
         let (Some(lines), Some(history), Some(rules)) = (lines, history, setup.rules.as_ref())
         else {
             return (Vec::new(), None);
@@ -237,24 +259,39 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             self.fail(RecordCheck::Annex, CHANNELS, fault);
         }
 
-        let participation = match Participation::of(history, &lines, &sides.area.facts.credentials)
-        {
-            Ok(participation) => {
-                if let Some(stated) = stated {
-                    self.findings.examine(RecordCheck::Turnout, 1);
-                    if stated != participation {
-                        self.fail(RecordCheck::Turnout, TURNOUT, RecordFault::TurnoutDiffers);
-                    }
-                }
-                Some(participation)
-            }
+        let areas = &sides.weighted().facts.credentials;
+        let counted = match Participation::of(history, &lines, areas) {
+            Ok(participation) => participation,
             Err(fault) => {
                 self.fail(RecordCheck::Turnout, TURNOUT, fault);
-                None
+                return (lines, None);
             }
         };
-        (lines, participation)
+        let Some(stated) = stated else { return (lines, Some(counted)) };
+
+        self.findings.examine(RecordCheck::Turnout, 1);
+        let agrees = match stated {
+            StatedTurnout::Exact(stated) => stated == counted,
+            StatedTurnout::Public(stated) if self.edition == Edition::Full => {
+                stated == *self.turnout.insert(PublicTurnout::of(counted, history, areas))
+            }
+            StatedTurnout::Public(stated) => {
+                let roll = setup.roll.as_ref();
+                self.turnout = Some(stated)
+                    .filter(|stated| roll.is_some_and(|roll| stated.is_possible(counted, roll)));
+                self.turnout.is_some()
+            }
+        };
+        if !agrees {
+            self.fail(RecordCheck::Turnout, TURNOUT, RecordFault::TurnoutDiffers);
+        }
+        (lines, Some(counted))
     }
+}
+
+enum StatedTurnout {
+    Exact(Participation),
+    Public(PublicTurnout),
 }
 
 /// Whether this leaf is the notice that declares `loss`.
@@ -267,7 +304,7 @@ fn declares_loss(leaf: &[u8], loss: &Loss) -> bool {
 /// The leaf indices of paper voters who also have a ballot in one of the archives.
 fn counted_on_paper(history: &History, sides: &Sides) -> impl Iterator<Item = u64> {
     let voted: HashSet<Encoding> =
-        sides.each().iter().flat_map(|(_, side)| side.facts.voted.iter().copied()).collect();
+        sides.each().flat_map(|(_, side)| side.facts.voted.iter().copied()).collect();
     history
         .papers
         .iter()
