@@ -34,16 +34,16 @@ struct Poll {
 
 fn agenda() -> Agenda {
     let candidates = ["甲", "乙", "丙", "丁"];
-    let candidates = candidates.map(|name| serde_json::json!({ "name": name, "profile": "" }));
-    let offers = ["子", "丑", "寅"].map(|name| serde_json::json!({ "name": name, "text": "" }));
+    let candidates = candidates.map(|name| serde_json::json!({ "name": name, "building": "1", "age_band": "", "resume": "" }));
+    let offers = ["子", "丑", "寅"].map(|name| serde_json::json!({ "name": name, "cells": [] }));
     let digest = Digest::of(b"");
 
     serde_json::from_value(serde_json::json!({
         "version": 2, "community": "湖光小区", "title": "表决", "text": "", "rules": digest, "roll": digest,
         "items": [
-            { "type": "committee", "title": "选举", "text": "", "vote": "choose", "seats": 2, "least": 1, "alternates": 1, "candidates": candidates },
+            { "type": "committee", "title": "选举", "text": "", "scope": "vacancies", "vote": "up_to_seats", "seats": 2, "alternates": 1, "candidates": candidates },
             { "type": "matter", "title": "加装电梯", "text": "", "subject": "other_major" },
-            { "type": "choice", "title": "选聘物业", "text": "", "subject": "property_company", "offers": offers },
+            { "type": "choice", "title": "选聘物业", "text": "", "subject": "property_company", "columns": [], "offers": offers },
         ],
     }))
     .unwrap()

@@ -11,7 +11,7 @@ use yepiao_election::json::from_canonical;
 use yepiao_election::language::Text;
 use yepiao_election::log::closing::ClosingSignature;
 use yepiao_election::participants::custody::{Contribution, DecryptFault, SignedStatement};
-use yepiao_election::record::ToDecrypt;
+use yepiao_election::record::{RecordFormat, ToDecrypt};
 use yepiao_election::tally::EncryptedTally;
 use yepiao_election::trustees::{Group, Trustees};
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
@@ -61,6 +61,7 @@ pub(crate) fn load_decrypt_input(
         return Err(inconsistent(poll, "has an invalid list of trustees"));
     }
     Ok(ToDecrypt {
+        format: RecordFormat::Single,
         opening: parsed_opening.opening,
         election: parsed_opening.election,
         trustees,
