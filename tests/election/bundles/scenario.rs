@@ -473,14 +473,15 @@ pub(crate) fn failed_checks(audited: &AuditedRecord) -> Vec<String> {
         .iter()
         .filter(|ran| has_failed(ran.status))
         .map(|ran| ran.check.code().to_owned());
-    let archives =
-        ["people.bel", "area.bel"].into_iter().zip(&report.archives).flat_map(|(name, archive)| {
+    let archives = ["people.bel", "area.bel"].into_iter().zip(report.archives.iter()).flat_map(
+        |(name, archive)| {
             archive
                 .checks
                 .iter()
                 .filter(|ran| has_failed(ran.status))
                 .map(move |ran| format!("{name}: {}", ran.check.code()))
-        });
+        },
+    );
 
     let failed_checks: Vec<String> = record_checks.chain(archives).collect();
     assert_eq!(failed_checks.is_empty(), report.is_valid());

@@ -75,7 +75,9 @@ pub use readme::VERSION_2_NOTES;
 pub use readme::revised_readmes;
 pub use readme::{EDITION_READMES, README_EN, README_ZH};
 pub use remarks::{Remarks, RulesSummary, SecondTally, VoteWindow};
-pub use report::{LogCounts, RecordCheckResult, RecordFinding, RecordReport, RecordStage};
+pub use report::{
+    ArchiveReports, LogCounts, RecordCheckResult, RecordFinding, RecordReport, RecordStage,
+};
 pub use room::{MAX_VOTERS, NoRoom, has_room};
 pub use supplement::Supplement;
 pub use writer::{RecordError, RecordWriter};

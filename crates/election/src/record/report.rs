@@ -42,8 +42,7 @@ pub struct RecordReport {
     pub checks: Vec<RecordCheckResult>,
     pub format: RecordFormat,
     pub edition: Edition,
-    /// The reports on `people.bel` and, in a full record, `area.bel`.
-    pub archives: Vec<Report>,
+    pub archives: ArchiveReports,
     /// The stage that the poll had reached when the record was made.
     pub stage: RecordStage,
     /// The opening, if it can be read.
@@ -70,6 +69,19 @@ pub struct RecordReport {
     pub digests: BTreeMap<String, Digest>,
     /// The names of the cosigners who signed the checkpoint.
     pub cosigned: Vec<String>,
+}
+
+/// The reports on `people.bel` and `area.bel`.
+pub struct ArchiveReports {
+    pub people: Report,
+    /// `None` in a public record.
+    pub area: Option<Report>,
+}
+
+impl ArchiveReports {
+    pub fn iter(&self) -> impl Iterator<Item = &Report> {
+        std::iter::once(&self.people).chain(&self.area)
+    }
 }
 
 /// Numbers of entries in the log.

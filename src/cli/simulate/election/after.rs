@@ -128,7 +128,7 @@ pub(super) fn decrypt<W: io::Write>(
             owner,
             key: Point::generator_times(x),
             people: Side { event: people_event, tally: people, share: &first },
-            area: Side { event: area_event, tally: area, share: &second },
+            area: Some(Side { event: area_event, tally: area, share: &second }),
         };
         strong.push((
             *number,

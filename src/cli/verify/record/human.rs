@@ -74,7 +74,7 @@ impl RecordPage<'_> {
 
     fn render_summary(&self, given: &Given<'_>) -> String {
         let lang = self.lang;
-        let [people, _] = &self.report.archives;
+        let people = &self.report.archives.people;
         let mut facts = Vec::new();
         if let Some((parameters, fingerprint)) = &people.election {
             facts.push((lang.pick("选举", "Election"), printable(&parameters.name, TEXT)));
@@ -128,7 +128,9 @@ impl RecordPage<'_> {
             text.push_str(&check(lang, result.status, record_check(result.check, lang), &meaning));
             text.push_str(&self.render_findings(result));
         }
-        for (side, archive) in [Side::People, Side::Area].into_iter().zip(&self.report.archives) {
+        for (side, archive) in
+            [Side::People, Side::Area].into_iter().zip(self.report.archives.iter())
+        {
             text.push_str(&self.render_archive(side, archive));
         }
         text

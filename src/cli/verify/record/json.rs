@@ -200,7 +200,7 @@ struct Finding<'r> {
 #[derive(Serialize)]
 struct Archives {
     people: Vec<CheckObject>,
-    area: Vec<CheckObject>,
+    area: Option<Vec<CheckObject>>,
 }
 
 #[derive(Serialize)]
@@ -246,7 +246,7 @@ struct KeptReceipt {
 /// Builds the JSON report for a checked record.
 pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
     let report = &checked.record.report;
-    let [people, area] = &report.archives;
+    let people = &report.archives.people;
     let checks = |report: &Report| report.checks.iter().map(check).collect();
     let receipts = list_receipts(given, checked);
 
@@ -289,7 +289,10 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
         remarks: remarks(&checked.record),
         statement: report.statement.as_ref().map(ToString::to_string),
         checks: report.checks.iter().map(check_object).collect(),
-        archives: Archives { people: checks(people), area: checks(area) },
+        archives: Archives {
+            people: checks(people),
+            area: report.archives.area.as_ref().map(checks),
+        },
         files: &report.digests,
         against: given
             .older

@@ -140,7 +140,7 @@ fn open_receipt(note: &Note, record: &AuditedRecord) -> Result<Receipt, ReceiptF
     let key = opening
         .and_then(|opening| opening.receipt_key().ok())
         .ok_or(ReceiptFault::OtherElection)?;
-    let [people, _] = &record.report.archives;
+    let people = &record.report.archives.people;
     let phi =
         people.election.as_ref().map(|(_, phi)| phi.as_str()).ok_or(ReceiptFault::OtherElection)?;
     Receipt::open(note, &key, phi)

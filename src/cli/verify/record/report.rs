@@ -57,7 +57,7 @@ const LIMITS: [Text<[&str; 2]>; 4] = [
 /// Builds the report. `digest` is the hash of the whole record file.
 pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Language) -> Sheet {
     let report = &checked.record.report;
-    let [people, _] = &report.archives;
+    let people = &report.archives.people;
     let verdict = match checked.agreement() {
         _ if !report.is_valid() => Verdict::Invalid,
         Agreement::Confirmed | Agreement::Superseded => Verdict::Valid,
@@ -404,7 +404,7 @@ fn list_codes(report: &RecordReport, digest: Option<Digest>, lang: Language) -> 
     let to_code = |(name, digest, advice): (Text, Option<Digest>, Text)| {
         Some(Code::from_digest(lang.select(name), digest?, lang.select(advice)))
     };
-    let [people, _] = &report.archives;
+    let people = &report.archives.people;
     let election = people.election.as_ref().map(|(_, fingerprint)| Code {
         name: lang.pick("选举校验码", "Fingerprint"),
         value: fingerprint.clone(),

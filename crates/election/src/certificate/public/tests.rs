@@ -34,7 +34,9 @@ struct Poll {
 
 fn agenda() -> Agenda {
     let candidates = ["甲", "乙", "丙", "丁"];
-    let candidates = candidates.map(|name| serde_json::json!({ "name": name, "building": "1", "age_band": "", "resume": "" }));
+    let candidates = candidates.map(
+        |name| serde_json::json!({ "name": name, "building": "1", "age_band": "", "resume": "" }),
+    );
     let offers = ["子", "丑", "寅"].map(|name| serde_json::json!({ "name": name, "cells": [] }));
     let digest = Digest::of(b"");
 

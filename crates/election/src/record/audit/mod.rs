@@ -39,7 +39,7 @@ use super::files::{self, CERTIFICATE, CLOSING, MANIFEST};
 use super::manifest::{Manifest, ManifestFault};
 use super::reader::Record;
 use super::remarks::{RecordFacts, Remarks};
-use super::report::{LogCounts, RecordFindings, RecordReport, RecordStage};
+use super::report::{ArchiveReports, LogCounts, RecordFindings, RecordReport, RecordStage};
 use super::supplement::Supplement;
 use crate::audit::{AuditedArchive, Progress, Stage, audit_alone, audit_pair};
 use crate::certificate::{CountedItem, Decision};
@@ -567,7 +567,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             checks,
             format: self.format,
             edition: self.edition,
-            archives: std::iter::once(people.report).chain(area_report).collect(),
+            archives: ArchiveReports { people: people.report, area: area_report },
             stage,
             opening: setup.opening.clone(),
             log,

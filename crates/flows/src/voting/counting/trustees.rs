@@ -284,6 +284,13 @@ const fn describe_fault(fault: &DecryptFault) -> (&'static str, Text) {
         DecryptFault::Share(_) => {
             ("share", ["开票数据或者它的证明不对", "a partial decryption or its proof is invalid"])
         }
+        DecryptFault::NoPeopleProof => (
+            "strong",
+            [
+                "是旧版程序做的，请重新下载程序",
+                "it was made by an older program, so download it again",
+            ],
+        ),
         DecryptFault::Strong(_) => {
             ("strong", ["对两个合计的证明不对", "the proof for the two totals is invalid"])
         }

@@ -464,9 +464,10 @@ fn problem_to_error(problem: LogProblem) -> Error {
         LogProblem::NothingToVoid(_) | LogProblem::VoidAgain(_) => Refusal::NothingToVoid.into(),
         LogProblem::Extend => Refusal::CannotExtend.into(),
         LogProblem::ClosedEarly => Refusal::NotEndedYet.into(),
-        LogProblem::SheetBeforeClose | LogProblem::SheetAgain(_) | LogProblem::State(_) => {
-            Refusal::LogOrder.into()
-        }
+        LogProblem::FactsBeforeClose
+        | LogProblem::SheetBeforeClose
+        | LogProblem::SheetAgain(_)
+        | LogProblem::State(_) => Refusal::LogOrder.into(),
         LogProblem::Words { field, .. } => {
             Refusal::Field { field, reason: crate::FieldError::Characters }.into()
         }

@@ -376,6 +376,9 @@ impl Poll {
             extent: self.scope.clone(),
             annexes: self.annexes.clone(),
             follows: self.follows.clone().map(String::from),
+            paper_only: None,
+            ballot: None,
+            participation_visible: None,
         };
         // Released verifiers only read version 1, so use it unless the package needs a newer
         // feature.
