@@ -37,12 +37,14 @@ class Client:
         self.token = token
         self.etag: str | None = None
 
-    def request(self, method: str, path: str, body: Any = None, if_match: str | None = None) -> Any:
+    def request(self, method: str, path: str, body: Any = None, if_match: str | None = None, secret: str | None = None) -> Any:
         headers = {"Accept-Language": "en", "Content-Type": "application/json"}
         if self.token:
             headers["Authorization"] = f"Bearer {self.token}"
         if if_match:
             headers["If-Match"] = if_match
+        if secret:
+            headers["Yepiao-Secret"] = secret
 
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(f"{self.origin}/api/v1{path}", data, headers, method=method)
@@ -54,7 +56,7 @@ class Client:
             if error.code == 429 and (seconds := error.headers["Retry-After"]):
                 print(f"Rate limited. Retrying in {seconds} s.", file=sys.stderr)
                 time.sleep(int(seconds))
-                return self.request(method, path, body, if_match)
+                return self.request(method, path, body, if_match, secret)
 
             sys.exit(f"{method} {path} returned {error.code}: {error.read().decode()}")
         except urllib.error.URLError as error:
@@ -215,10 +217,11 @@ def cast_ballot(witness: Client, poll: str, slip: dict) -> None:
 
 
 def count(visitor: Client, trustees: dict[int, str], public: str, folder: Path) -> None:
-    """Two trustees sign the record and decrypt the totals. Real ones compare digits instead of passing --not-compared."""
+    """Two trustees sign the full record and decrypt the totals. Real ones compare digits instead of passing --not-compared."""
     for stage, command, field in [("signing", ["sign", "--not-compared"], "signature"), ("decrypting", ["decrypt"], "share")]:
         wait_for(visitor, f"{public}/count", "stage", stage)
-        record = download_record(visitor, public, folder)
+        record = folder / "full-record.zip"
+        record.write_bytes(visitor.request("GET", "/public/trustee/record", secret=trustees[1]))
 
         for number in (1, 2):
             output = folder / f"{number}.{field}"

@@ -227,12 +227,12 @@ def vote(anybody, poll, slips):
 
 
 def count(anybody, poll, trustees):
-    step("The voting closes. Two trustees check the record, sign it, and decrypt the totals; no single ballot is decrypted.")
+    step("The voting closes. Two trustees check the full record, sign it, and decrypt the totals; no single ballot is decrypted.")
     skip_days(anybody, 8)
     # Real trustees compare digits by telephone before they sign, instead of --not-compared: see docs/guide/trustees.md.
     for stage, command, contribution in [("signing", ["sign", "--not-compared"], "signature"), ("decrypting", ["decrypt"], "share")]:
         wait_for(f"the stage {stage}", lambda: anybody.get(f"{poll.public}/count")["stage"] == stage)
-        Path(f"{stage}.zip").write_bytes(anybody.get(f"{poll.public}/record"))
+        Path(f"{stage}.zip").write_bytes(anybody.request("GET", "/api/v1/public/trustee/record", secret=trustees[1]))
         for number in (1, 3):
             file = Path(f"{number}.{contribution}")
             yepiao("trustee", *command, f"{stage}.zip", *key_of(number), "--out", file)

@@ -377,7 +377,11 @@ impl<'s> Poll<'s> {
             ("sign", Some("--not-compared"), "signature", "signature"),
             ("decrypt", None, "part", "share"),
         ] {
-            self.downloads_record("record-to-open.zip");
+            let secret = [("Yepiao-Secret", links[0].as_str())];
+            let record = self.service.send("GET", "/api/v1/public/trustee/record", &secret, b"");
+            assert_eq!(record.status_code, 200, "{}", String::from_utf8_lossy(record.as_bytes()));
+            fs::write(self.folder.join("record-to-open.zip"), record.as_bytes()).unwrap();
+
             for (trustee, link) in trustees.iter().zip(links) {
                 let [key, passphrase, out] =
                     ["my.key", "passphrase", out].map(|file| format!("{}/{file}", trustee.key));

@@ -19,6 +19,7 @@ use super::stage::Stage;
 use super::trustees::to_error;
 use super::{objections, paper, timeline};
 use crate::cli::CommandError;
+use crate::cli::client::RequestError;
 
 /// The numbers of the two trustees who take part, which is enough to decrypt.
 const ATTENDING_TRUSTEES: [u64; 2] = [1, 3];
@@ -28,8 +29,17 @@ pub(super) fn record(stage: &Stage<'_>) -> Result<Vec<u8>, CommandError> {
     Ok(stage.client.request("GET", &stage.public("record"), &[], None)?.body)
 }
 
-fn open_record(stage: &Stage<'_>) -> Result<Record<Cursor<Vec<u8>>>, CommandError> {
-    Record::open(Cursor::new(record(stage)?)).map_err(|fault| to_error(&fault))
+/// Downloads the full record through a trustee's link.
+fn open_full_record(
+    stage: &Stage<'_>,
+    trustee: &mut Trustee,
+    place: u64,
+) -> Result<Record<Cursor<Vec<u8>>>, CommandError> {
+    let answer = use_link(stage, trustee, place, |secret| {
+        let headers = [("Yepiao-Secret", secret)];
+        stage.client.request("GET", "api/v1/public/trustee/record", &headers, None)
+    })?;
+    Record::open(Cursor::new(answer.body)).map_err(|fault| to_error(&fault))
 }
 
 /// Advances the clock to the current voting deadline and waits for the poll to close.
@@ -60,8 +70,25 @@ fn wait_for_encrypted_tally(stage: &Stage<'_>) -> Result<Value, CommandError> {
     })
 }
 
-/// Submits a trustee's `signature` or `share`. Uses a new link if a visitor has replaced the old
-/// one.
+/// Sends a request with a trustee's secret. Uses a new link if a visitor has replaced the old one.
+fn use_link<T>(
+    stage: &Stage<'_>,
+    trustee: &mut Trustee,
+    place: u64,
+    send: impl Fn(&str) -> Result<T, RequestError>,
+) -> Result<T, CommandError> {
+    match send(&trustee.secret) {
+        Err(refused) if refused.code == "trustee_link_worthless" => {
+            let link = stage.path(&format!("trustees/{place}/link"));
+            let renewed = stage.chair()?.request("POST", &link, "", None)?;
+            trustee.secret = secret(&stage.client.json(&renewed)?);
+            Ok(send(&trustee.secret)?)
+        }
+        sent => Ok(sent?),
+    }
+}
+
+/// Submits a trustee's `signature` or `share`.
 fn submit(
     stage: &Stage<'_>,
     trustee: &mut Trustee,
@@ -70,28 +97,10 @@ fn submit(
     bytes: &[u8],
 ) -> Result<(), CommandError> {
     let path = format!("api/v1/public/trustee/{kind}");
-    let send = |secret: &str| {
-        stage.client.post(
-            &path,
-            &json!({ "secret": secret, kind: String::from_utf8_lossy(bytes) }),
-            None,
-        )
-    };
-
-    match send(&trustee.secret) {
-        Err(refused) if refused.code == "trustee_link_worthless" => {
-            let renewed = stage.chair()?.request(
-                "POST",
-                &stage.path(&format!("trustees/{place}/link")),
-                "",
-                None,
-            )?;
-            trustee.secret = secret(&stage.client.json(&renewed)?);
-            send(&trustee.secret)?
-        }
-        sent => sent?,
-    };
-    Ok(())
+    use_link(stage, trustee, place, |secret| {
+        let body = json!({ "secret": secret, kind: String::from_utf8_lossy(bytes) });
+        stage.client.post(&path, &body, None).map(drop)
+    })
 }
 
 /// Has two trustees verify the record, sign it and submit their partial decryptions.
@@ -110,9 +119,10 @@ pub(super) fn decrypt(
         return Ok(());
     }
 
-    let request = audit(&open_record(stage)?, &mut |_| {})
+    let first = trustees.first_mut().ok_or_else(|| to_error(&"no trustee"))?;
+    let request = audit(&open_full_record(stage, first, 1)?, &mut |_| {})
         .decryption
-        .ok_or_else(|| to_error(&"record.zip"))?;
+        .ok_or_else(|| to_error(&"full-record.zip"))?;
     let mut present = Vec::with_capacity(ATTENDING_TRUSTEES.len());
     for (trustee, place) in
         trustees.iter_mut().zip(1..).filter(|(_, place)| ATTENDING_TRUSTEES.contains(place))
@@ -134,7 +144,8 @@ pub(super) fn decrypt(
     }
 
     // The ballots need no second audit. Only the signatures are new, and `decrypt` verifies them.
-    let closing = open_record(stage)?.file(files::CLOSING).map_err(|fault| to_error(&fault))?;
+    let signed = Record::open(Cursor::new(record(stage)?)).map_err(|fault| to_error(&fault))?;
+    let closing = signed.file(files::CLOSING).map_err(|fault| to_error(&fault))?;
     let closing = Closing::parse(&closing.ok_or_else(|| to_error(&files::CLOSING))?.bytes)
         .map_err(|fault| to_error(&fault))?;
     for (trustee, place, mut custody) in
@@ -145,8 +156,8 @@ pub(super) fn decrypt(
     }
 
     stage.report_event(
-        "两位保管人各自核对公开的档案，签名后提交解密份额",
-        "two trustees each check the public record, sign it and submit their partial decryptions",
+        "两位保管人各自核对完整档案，签名后提交解密份额",
+        "two trustees each check the full record, sign it and submit their partial decryptions",
     )
 }
 

@@ -1,6 +1,6 @@
 //! The steps from the end of voting to the result.
 
-use std::io::Cursor;
+use std::io::{Cursor, Read as _};
 
 use serde_json::Value;
 use yepiao::crypto::hash::Digest;
@@ -17,6 +17,31 @@ pub(crate) fn verify_with_belenios(archive: &std::path::Path) {
     for tool in Tool::installed() {
         tool.agrees(archive).unwrap();
     }
+}
+
+#[track_caller]
+fn to_zip(answer: Answer) -> Vec<u8> {
+    let content_type = answer.header("content-type");
+    assert_eq!((answer.status, content_type), (200, Some("application/zip")), "{}", answer.text);
+    answer.bytes
+}
+
+#[track_caller]
+fn assert_valid(record: Vec<u8>, stage: RecordStage) -> AuditedRecord {
+    let audited = audit(&Record::open(Cursor::new(record)).unwrap(), &mut |_| {});
+
+    let findings: Vec<_> = audited.report.checks.iter().flat_map(|ran| &ran.findings).collect();
+    assert!(audited.report.is_valid(), "{findings:?}");
+    assert_eq!(audited.report.stage, stage);
+    audited
+}
+
+/// Extracts a file from a record.
+pub(crate) fn read_from_record(record: &[u8], name: &str) -> Vec<u8> {
+    let mut zip = zip::ZipArchive::new(Cursor::new(record)).unwrap();
+    let mut bytes = Vec::new();
+    zip.by_name(name).unwrap().read_to_end(&mut bytes).unwrap();
+    bytes
 }
 
 impl Open<'_> {
@@ -66,34 +91,27 @@ impl Open<'_> {
         });
     }
 
-    /// Downloads the public record and asserts that it passes the audit.
-    #[track_caller]
-    pub(crate) fn record(&self, stage: RecordStage) -> AuditedRecord {
-        let answer = self.server.get(&self.path("record"));
-        assert_eq!(
-            (answer.status, answer.header("content-type")),
-            (200, Some("application/zip")),
-            "{}",
-            answer.text
-        );
-
-        let record = Record::open(Cursor::new(answer.bytes)).unwrap();
-        let audited = audit(&record, &mut |_| {});
-        let wrong: Vec<String> = audited
-            .report
-            .checks
-            .iter()
-            .flat_map(|ran| &ran.findings)
-            .map(|f| format!("{f:?}"))
-            .collect();
-        assert!(audited.report.is_valid(), "{wrong:?}");
-        assert_eq!(audited.report.stage, stage);
-        audited
+    pub(crate) fn full_record_path(&self) -> String {
+        format!("{}/record", self.poll.path)
     }
 
-    /// Derives the data to decrypt from the public record, as a trustee would.
+    /// Downloads the full record as the chair.
+    #[track_caller]
+    pub(crate) fn download_full_record(&self) -> Vec<u8> {
+        to_zip(self.poll.chair.get(&self.full_record_path()))
+    }
+
+    /// Asserts that both editions of the record pass the audit, and returns the full one's.
+    #[track_caller]
+    pub(crate) fn record(&self, stage: RecordStage) -> AuditedRecord {
+        assert_valid(to_zip(self.server.get(&self.path("record"))), stage);
+        assert_valid(self.download_full_record(), stage)
+    }
+
+    /// Derives the data to decrypt from the full record, as a trustee would.
     pub(crate) fn to_decrypt(&self, stage: RecordStage) -> ToDecrypt {
-        self.record(stage).decryption.unwrap()
+        let record = to_zip(self.trustees[0].download_record(self.server));
+        assert_valid(record, stage).decryption.unwrap()
     }
 
     /// Has two of the three trustees sign and decrypt the tally.
@@ -121,22 +139,21 @@ impl Open<'_> {
         let counted = self.record(RecordStage::Counted);
 
         let folder = tempfile::tempdir().unwrap();
-        let download = |name: &str, path: &str| {
-            let answer = self.server.get(&self.path(path));
+        let save = |name: &str, bytes: &[u8]| {
             let file = folder.path().join(name);
-            std::fs::write(&file, &answer.bytes).unwrap();
-            (file, answer)
+            std::fs::write(&file, bytes).unwrap();
+            file
         };
-        let (record, answer) = download("record.zip", "record");
-        assert_eq!(result["record_digest"], Digest::of(&answer.bytes).to_string());
-        program(&["verify", record.to_str().unwrap()]).ok();
+        let record = self.server.get(&self.path("record")).bytes;
+        assert_eq!(result["record_digest"], Digest::of(&record).to_string());
+        program(&["verify", save("record.zip", &record).to_str().unwrap()]).ok();
 
-        for archive in ["people.bel", "area.bel"] {
-            let (file, answer) = download(archive, archive);
-            assert_eq!(
-                result["certified"]["files"][archive],
-                Digest::of(&answer.bytes).to_string()
-            );
+        let people = self.server.get(&self.path("people.bel")).bytes;
+        let area = read_from_record(&self.download_full_record(), "area.bel");
+        for (name, archive) in [("people.bel", people), ("area.bel", area)] {
+            assert_eq!(result["certified"]["files"][name], Digest::of(&archive).to_string());
+
+            let file = save(name, &archive);
             program(&["verify", file.to_str().unwrap()]).ok();
             verify_with_belenios(&file);
         }

@@ -55,6 +55,11 @@ impl Program {
         server.post("/api/v1/public/trustee/messages", &body)
     }
 
+    pub(crate) fn download_record(&self, server: &Server) -> Answer {
+        let request = server.request("GET", "/api/v1/public/trustee/record");
+        request.header("Yepiao-Secret", &self.secret).send()
+    }
+
     pub(crate) fn signature_body(&mut self, what: &ToDecrypt) -> Value {
         self.custody.lock(&what.statement).unwrap();
         let signed = self.custody.sign(what, &mut rng()).unwrap();

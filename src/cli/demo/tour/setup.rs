@@ -8,7 +8,7 @@ use yepiao_election::language::Text;
 use yepiao_election::time::DAY_MS;
 
 use super::roll::Owner;
-use crate::cli::demo::people::{Person, STAFF, list, text};
+use crate::cli::demo::people::{Person, STAFF, StaffMember, list, text};
 use crate::cli::demo::stage::Stage;
 use crate::cli::demo::{password, timeline};
 use crate::cli::{CommandError, random};
@@ -17,7 +17,7 @@ pub(super) const SEATS: usize = 5;
 /// There are still more candidates than seats if the visitor rejects her own nomination.
 pub(super) const RIVAL_COUNT: usize = SEATS + 1;
 
-/// The English names of the first of [`STAFF`]. The tour needs no canvasser or auditor's account.
+/// The English names of the first of [`STAFF`]. The tour needs no canvasser.
 const ENGLISH_NAMES: [&str; 7] = [
     "Gao Zhiyuan",
     "Zhou Shuhua",
@@ -27,6 +27,7 @@ const ENGLISH_NAMES: [&str; 7] = [
     "Wu Xiulan",
     "Han Jianmin",
 ];
+const ENGLISH_AUDITOR: &str = "Lin Siqi";
 
 /// The community's name and address.
 pub(super) struct Place {
@@ -52,11 +53,7 @@ pub(super) fn create_community(
     let password = password(&mut random(stage.lang)?);
 
     for (member, english_name) in STAFF.iter().zip(ENGLISH_NAMES) {
-        // Staff cannot review a nominee who has their name.
-        let usual = stage.write([member.name, english_name]);
-        let spare = stage.write([english_name, member.name]);
-        let is_taken = owners.iter().any(|owner| owner.name.eq_ignore_ascii_case(usual));
-        let member = member.renamed(if is_taken { spare } else { usual });
+        let member = name_member(stage, member, english_name, owners);
 
         if stage.people.is_empty() {
             stage.people.push(Person::join(stage.client, &member, &password, invitation)?);
@@ -66,7 +63,27 @@ pub(super) fn create_community(
             stage.add_staff(&member, &password)?;
         }
     }
+
+    // Only the visitor acts as the auditor, who downloads the full record in the last step.
+    let [.., auditor] = &STAFF;
+    let auditor = name_member(stage, auditor, ENGLISH_AUDITOR, owners);
+    let link = text(&stage.invitation(&auditor)?, "link");
+    Person::join(stage.client, &auditor, &password, &link)?;
     Ok(())
+}
+
+/// Names a staff member in the tour's language. Staff cannot review a nominee who has their name,
+/// so the other language is used if an owner has it.
+fn name_member(
+    stage: &Stage<'_>,
+    member: &StaffMember,
+    english_name: &'static str,
+    owners: &[Owner],
+) -> StaffMember {
+    let usual = stage.write([member.name, english_name]);
+    let spare = stage.write([english_name, member.name]);
+    let is_taken = owners.iter().any(|owner| owner.name.eq_ignore_ascii_case(usual));
+    member.renamed(if is_taken { spare } else { usual })
 }
 
 /// Imports the roll as the chair, and answers every question that would leave a warning.

@@ -24,6 +24,27 @@ pub(super) const TABLE: &[RouteCase] = &[
     },
     RouteCase {
         method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/record",
+        who: Roles(&["chair", "supervisor", "auditor"]),
+        body: none,
+        status: 404,
+    },
+    RouteCase {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/certificate.jws",
+        who: Roles(&["chair", "supervisor", "auditor"]),
+        body: none,
+        status: 404,
+    },
+    RouteCase {
+        method: "GET",
+        path: "/api/v1/public/trustee/record",
+        who: Anybody,
+        body: none,
+        status: 410,
+    },
+    RouteCase {
+        method: "GET",
         path: "/api/v1/communities/{community}/tasks",
         who: Roles(&ROLES),
         body: none,

@@ -73,7 +73,8 @@ impl Run<'_> {
     fn audit_as_trustee(&self) -> Option<ToDecrypt> {
         self.client.get(Actor::Visitor, &self.public_path("/count")).accepted()?;
 
-        let download = self.client.get(Actor::Visitor, &self.public_path("/record"));
+        let request = self.client.request(Actor::Visitor, "GET", "/api/v1/public/trustee/record");
+        let download = request.header("Yepiao-Secret", &self.trustees.first()?.secret).send();
         let audited = audit(&Record::open(Cursor::new(download.bytes)).ok()?, &mut |_| {});
         if !audited.report.is_valid() {
             let findings: Vec<_> =

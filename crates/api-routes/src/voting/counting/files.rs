@@ -1,6 +1,5 @@
-//! Downloads of a closed poll: the record and its two archives. Trustees also download the current
-//! record here, to check it before they sign. The files are large, so interrupted downloads can be
-//! resumed ([`Download`]).
+//! Public downloads of a closed poll: the record and its two archives. The files are large, so
+//! interrupted downloads can be resumed ([`Download`]).
 
 use actix_web::http::Method;
 use actix_web::web;
@@ -9,10 +8,10 @@ use yepiao_api::http::download::Download;
 use yepiao_api::{
     Answer, Call, Code, PathParams, Public, PublicPollPath, QueryParams, Router, add_routes,
 };
-use yepiao_flows::voting::counting::{Edition, RecordStage};
+use yepiao_flows::voting::counting::{RecordStage, Version};
 use yepiao_store::ids::PollId;
 
-use crate::voting::counting::EditionQuery;
+use crate::voting::counting::VersionQuery;
 
 const RECORD_PATH: &str = "/api/v1/public/polls/{poll}/record";
 const PEOPLE_ARCHIVE_PATH: &str = "/api/v1/public/polls/{poll}/people.bel";
@@ -21,6 +20,13 @@ const AREA_ARCHIVE_PATH: &str = "/api/v1/public/polls/{poll}/area.bel";
 /// Paths that also support `HEAD`. The OpenAPI document omits `HEAD`, as it is just `GET` without a
 /// body (RFC 9110, 9.3.2).
 pub(crate) const HEAD_PATHS: [&str; 3] = [RECORD_PATH, PEOPLE_ARCHIVE_PATH, AREA_ARCHIVE_PATH];
+
+/// Whether caches may store a download.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Sharing {
+    Public,
+    Private,
+}
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
@@ -33,8 +39,8 @@ pub(super) fn routes(router: &mut Router) {
     {
         let handler = move |call: Call,
                             path: PathParams<PublicPollPath>,
-                            query: QueryParams<EditionQuery>| {
-            serve_file(call, path.into_inner().poll, kind, query.edition())
+                            query: QueryParams<VersionQuery>| {
+            serve_file(call, path.into_inner().poll, kind, query.version())
         };
         router.add_undocumented(Method::HEAD, path, handler);
     }
@@ -42,8 +48,10 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Download the record (选举档案) as `record.zip`.
 ///
-/// After voting ends it contains the data that trustees check. After the count it also has the
-/// result. `yepiao verify` checks it.
+/// After voting ends it has the log and the encrypted ballots, and after the count also the result.
+/// `yepiao verify` checks it. This is the public edition, whoever asks, so it has no exact area for
+/// any answer. Polls with signed ballots, and those counted by version 0.7.0 or earlier, have only
+/// the full edition.
 ///
 /// The record and its archives stop being public 30 days after the poll is final or cancelled. A
 /// download then needs a staff access token or a download token (header `Yepiao-Secret`), and is
@@ -55,7 +63,7 @@ pub(super) fn routes(router: &mut Router) {
     operation_id = "record",
     params(
         PublicPollPath,
-        EditionQuery,
+        VersionQuery,
         ("Range" = Option<String>, Header, description = "A single range of bytes")
     ),
     responses(
@@ -78,9 +86,9 @@ pub(super) fn routes(router: &mut Router) {
 async fn download_record(
     call: Call,
     path: PathParams<PublicPollPath>,
-    query: QueryParams<EditionQuery>,
+    query: QueryParams<VersionQuery>,
 ) -> Answer {
-    serve_file(call, path.into_inner().poll, FileKind::Record, query.edition()).await
+    serve_file(call, path.into_inner().poll, FileKind::Record, query.version()).await
 }
 
 /// Download the archive of the count by number of voters.
@@ -113,12 +121,13 @@ async fn download_record(
     )
 )]
 async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
-    serve_file(call, path.into_inner().poll, FileKind::People, Edition::Current).await
+    serve_file(call, path.into_inner().poll, FileKind::People, Version::Current).await
 }
 
 /// Download the archive of the count by area.
 ///
-/// The archive can be read by `belenios-tool`.
+/// The archive can be read by `belenios-tool`. It is public only if the full record is, as with
+/// signed ballots. Otherwise the answer is `403`, and the archive is in the full record.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/area.bel",
@@ -146,21 +155,34 @@ async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -
     )
 )]
 async fn download_area_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
-    serve_file(call, path.into_inner().poll, FileKind::Area, Edition::Current).await
+    serve_file(call, path.into_inner().poll, FileKind::Area, Version::Current).await
 }
 
-async fn serve_file(call: Call, poll: PollId, kind: FileKind, edition: Edition) -> Answer {
-    let (media, name, audit_name) = match kind {
-        FileKind::Record => ("application/zip", format!("{poll}.zip"), "record.zip"),
-        FileKind::People => {
-            ("application/octet-stream", format!("{poll}.people.bel"), "people.bel")
+async fn serve_file(call: Call, poll: PollId, kind: FileKind, version: Version) -> Answer {
+    let is_public = readers::authorize_download(&call, &poll, kind.name()).await?;
+
+    let sharing = if is_public { Sharing::Public } else { Sharing::Private };
+    send_file(&call, poll, kind, version, sharing).await
+}
+
+/// Sends a file to a caller who is allowed to have it.
+pub(super) async fn send_file(
+    call: &Call,
+    poll: PollId,
+    kind: FileKind,
+    version: Version,
+    sharing: Sharing,
+) -> Answer {
+    let (media, name) = match kind {
+        FileKind::Record => ("application/zip", format!("{poll}.zip")),
+        FileKind::FullRecord => ("application/zip", kind.name().to_owned()),
+        FileKind::People | FileKind::Area => {
+            ("application/octet-stream", format!("{poll}.{}", kind.name()))
         }
-        FileKind::Area => ("application/octet-stream", format!("{poll}.area.bel"), "area.bel"),
     };
-    let is_public = readers::authorize_download(&call, &poll, audit_name).await?;
 
     let service = call.shared_service();
-    let result = web::block(move || get_or_build_record(&service, &poll, edition)).await;
+    let result = web::block(move || get_or_build_record(&service, &poll, version)).await;
     let files = result
         .map_err(|_| call.problem(Code::Busy.into()))?
         .map_err(|error| call.problem(error.into()))?;
@@ -168,15 +190,20 @@ async fn serve_file(call: Call, poll: PollId, kind: FileKind, edition: Edition) 
     // A ruling can still change the record of a counted poll, but not its archives.
     let is_fixed = match files.stage {
         RecordStage::Closed | RecordStage::Signed(_) => false,
-        RecordStage::Counted | RecordStage::Corrected(_) => kind != FileKind::Record,
+        RecordStage::Counted | RecordStage::Corrected(_) => {
+            matches!(kind, FileKind::People | FileKind::Area)
+        }
         RecordStage::Cancelled => true,
     };
-    let cache = if is_fixed { "public, max-age=3600" } else { "public, max-age=60" };
     let download = Download {
         media,
         disposition: format!("attachment; filename=\"{name}\""),
         policy: "sandbox; default-src 'none'; frame-ancestors 'none'",
-        cache: if is_public { cache } else { "no-store" },
+        cache: match sharing {
+            Sharing::Private => "no-store",
+            Sharing::Public if is_fixed => "public, max-age=3600",
+            Sharing::Public => "public, max-age=60",
+        },
     };
-    download.send(&call, files.file(kind))
+    download.send(call, files.file(kind))
 }

@@ -1,7 +1,6 @@
 //! The result (计票结果). All its figures come from the signed certificate, so the page cannot
 //! differ from the certificate.
 
-use actix_web::HttpResponse;
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::background::counting::rewrite_record;
@@ -25,14 +24,13 @@ use yepiao_flows::voting::{basis, disclosure, exact_figures, headline, polls, ti
 use yepiao_flows::{Context, Permission};
 use yepiao_store::ids::PollId;
 
-use crate::voting::counting::EditionQuery;
+use crate::voting::counting::VersionQuery;
 use crate::voting::counting::certified::{Certificate, RankedCandidate};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         show_result: Public,
         show_exact_result: Access::community(Permission::SeeExactFigures),
-        download_certificate: Public,
     });
 }
 
@@ -187,6 +185,7 @@ impl PollResult {
             objections_unanswered,
             result,
             superseded_by,
+            ..
         } = certified;
         let caveats = caveats::list(ctx, &poll)?;
         let disclosure = disclosure::load(ctx, &poll)?;
@@ -245,7 +244,7 @@ impl PollResult {
     path = "/api/v1/public/polls/{poll}/result",
     tag = "counting",
     operation_id = "outcome",
-    params(PublicPollPath, EditionQuery),
+    params(PublicPollPath, VersionQuery),
     responses((
         status = 200,
         description = "The result",
@@ -256,12 +255,12 @@ impl PollResult {
 async fn show_result(
     call: Call,
     path: PathParams<PublicPollPath>,
-    query: QueryParams<EditionQuery>,
+    query: QueryParams<VersionQuery>,
 ) -> Answer {
     refresh_record(&call, path.poll.clone()).await?;
 
     call.query_anonymous(move |ctx| {
-        let certified = counting::load_result(ctx, &path.poll, query.edition())?;
+        let certified = counting::load_result(ctx, &path.poll, query.version())?;
         let result = PollResult::new(ctx, certified)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &result)?))
     })
@@ -277,13 +276,13 @@ async fn show_result(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/result",
     tag = "counting",
-    params(PollPath, EditionQuery),
+    params(PollPath, VersionQuery),
     responses((status = 200, description = "The result's full edition", body = PollResult))
 )]
 async fn show_exact_result(
     call: StaffCall,
     path: PathParams<PollPath>,
-    query: QueryParams<EditionQuery>,
+    query: QueryParams<VersionQuery>,
 ) -> Answer {
     let id = path.poll.clone();
     call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &id).map(drop)?)).await?;
@@ -292,7 +291,7 @@ async fn show_exact_result(
     let id = path.poll.clone();
     let pending = call.query_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &id)?;
-        let certified = counting::load_result(ctx, &id, query.edition())?;
+        let certified = counting::load_result(ctx, &id, query.version())?;
         let result = PollResult::new(ctx, certified)?;
         Ok((result, exact_figures::is_look_logged(ctx, access, &poll)?))
     });
@@ -321,32 +320,4 @@ async fn refresh_record(call: &Call, poll: PollId) -> Result<(), Problem> {
     // The result must stay readable if this fails. The background job reports the failure.
     let service = call.shared_service();
     call.wait_for(move || rewrite_record(&service, &poll)).await.map(drop)
-}
-
-/// Download the signed certificate of the result.
-///
-/// The certificate is a compact JWS (EdDSA). Its key is in the poll's `jwks.json`.
-#[utoipa::path(
-    get,
-    path = "/api/v1/public/polls/{poll}/certificate.jws",
-    tag = "counting",
-    operation_id = "certificate",
-    params(PublicPollPath, EditionQuery),
-    responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
-)]
-async fn download_certificate(
-    call: Call,
-    path: PathParams<PublicPollPath>,
-    query: QueryParams<EditionQuery>,
-) -> Answer {
-    let certified_result = call
-        .query_anonymous_value(move |ctx| {
-            Ok(counting::load_result(ctx, &path.poll, query.edition())?)
-        })
-        .await?;
-    let mut response = HttpResponse::Ok();
-    response
-        .content_type("text/plain; charset=utf-8")
-        .insert_header(("Cache-Control", "public, max-age=60"));
-    Ok(response.body(certified_result.certificate))
 }

@@ -1,6 +1,6 @@
 //! Routes through which trustees submit signatures and decryption shares.
 //!
-//! Trustees check the public record first. They authenticate with the link from the key ceremony,
+//! Trustees check the full record first. They authenticate with the link from the key ceremony,
 //! whose secret is sent in the request body and never in a path.
 
 use serde::{Deserialize, Serialize};
@@ -44,18 +44,18 @@ struct TrusteeCount {
     /// The trustee's number, starting at 1.
     place: i64,
     name: String,
-    /// The path of the record, which the trustee has to check first.
-    record: String,
+    /// The path of the full record, which the trustee has to check first. Send the link's secret
+    /// as `Yepiao-Secret`.
+    record: &'static str,
     count: CountProgress,
 }
 
 impl From<TrusteeCountView> for TrusteeCount {
     fn from(progress: TrusteeCountView) -> Self {
-        let record = format!("/api/v1/public/polls/{}/record", progress.trustee.poll_id);
         Self {
             place: progress.trustee.place,
             name: progress.trustee.name,
-            record,
+            record: "/api/v1/public/trustee/record",
             count: progress.progress.into(),
         }
     }

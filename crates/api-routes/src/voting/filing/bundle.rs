@@ -79,7 +79,7 @@ async fn download_bundle(call: StaffCall, path: PathParams<PollPath>) -> Answer 
     let bundle_file = call.run_computation(move || -> Result<CachedFile> {
         // The cover sheet prints the stored digest, which must match the enclosed record.
         rewrite_record(&service, &poll.row.id)?;
-        let record = get_or_build_record(&service, &poll.row.id, counting::Edition::Current)?;
+        let record = get_or_build_record(&service, &poll.row.id, counting::Version::Current)?;
         let mut bundle = transaction::read(&service, |ctx| {
             let source = SheetContext::new(ctx, &service, &access, &poll)?;
             let mut bundle = build_bundle(ctx, &service, &source)?;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_flows::base::cache::Cached;
-use yepiao_flows::voting::counting::{self, Edition, OutputFiles, RecordStage};
+use yepiao_flows::voting::counting::{self, OutputFiles, RecordStage, Version};
 use yepiao_flows::{Error, Result, write_error};
 use yepiao_platform::files::read_at;
 use yepiao_store::ids::PollId;
@@ -25,8 +25,21 @@ pub enum FileKind {
     People,
     /// The archive of the count by area, `area.bel`.
     Area,
-    /// The election record, `record.zip`.
+    /// The edition of the election record that the public gets, `record.zip`.
     Record,
+    /// The record with exact areas, `full-record.zip`.
+    FullRecord,
+}
+
+impl FileKind {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::People => "people.bel",
+            Self::Area => "area.bel",
+            Self::Record => "record.zip",
+            Self::FullRecord => "full-record.zip",
+        }
+    }
 }
 
 /// A cached file with its digest and length.
@@ -110,7 +123,7 @@ impl RecordFiles {
         match kind {
             FileKind::People => &self.files.people,
             FileKind::Area => &self.files.area,
-            FileKind::Record => &self.files.record,
+            FileKind::Record | FileKind::FullRecord => &self.files.record,
         }
     }
 }
@@ -130,24 +143,24 @@ impl Cached for RecordFiles {
 pub fn get_or_build_record(
     service: &Service,
     poll: &PollId,
-    edition: Edition,
+    version: Version,
 ) -> Result<Arc<RecordFiles>> {
     let cache = &service.caches().files;
     let stage =
-        transaction::read(service, |ctx| counting::current_record_stage(ctx, poll, edition))?;
+        transaction::read(service, |ctx| counting::current_record_stage(ctx, poll, version))?;
     // The original record stays available, so a corrected one must not evict it.
     let key = match stage {
         RecordStage::Corrected(_) => format!("{poll}/corrected"),
         _ => poll.to_string(),
     };
 
-    let files = cache.get_or_load(&key, || build_record(service, poll, edition))?;
+    let files = cache.get_or_load(&key, || build_record(service, poll, version))?;
     if files.stage == stage {
         return Ok(files);
     }
 
     cache.discard(&key, &files);
-    cache.get_or_load(&key, || build_record(service, poll, edition))
+    cache.get_or_load(&key, || build_record(service, poll, version))
 }
 
 /// Writes an outdated record again and stores its digest. Returns whether it did.
@@ -156,19 +169,19 @@ pub fn rewrite_record(service: &Service, poll: &PollId) -> Result<bool> {
         return Ok(false);
     }
 
-    let files = get_or_build_record(service, poll, Edition::Current)?;
+    let files = get_or_build_record(service, poll, Version::Current)?;
     let digest = files.file(FileKind::Record).digest;
     transaction::write(service, |ctx| {
         counting::save_corrected_record(ctx, poll, files.stage, digest)
     })
 }
 
-fn build_record(service: &Service, poll: &PollId, edition: Edition) -> Result<RecordFiles, Error> {
+fn build_record(service: &Service, poll: &PollId, version: Version) -> Result<RecordFiles, Error> {
     let _slot = service.caches().record_loads.wait();
     let (stage, files) = transaction::read(service, |ctx| {
         Ok::<_, Error>((
-            counting::current_record_stage(ctx, poll, edition)?,
-            counting::write_record(ctx, poll, edition, create_temp_files()?)?,
+            counting::current_record_stage(ctx, poll, version)?,
+            counting::write_record(ctx, poll, version, create_temp_files()?)?,
         ))
     })?;
 

@@ -59,6 +59,14 @@ actions! {
             "looked.record_for_roll_unit",
             ["业主验证身份后下载选举档案", "An owner downloaded a record"]
         ),
+        FullRecordDownloaded => (
+            "looked.full_record",
+            ["下载带精确面积的档案或证书", "Downloaded a record or certificate with exact areas"]
+        ),
+        FullRecordDownloadedByTrustee => (
+            "looked.full_record_by_trustee",
+            ["钥匙保管人下载完整档案", "A trustee downloaded the full record"]
+        ),
         /// Personal data were erased because their retention period ended.
         DataErased => (
             "retention.erased",

@@ -30,7 +30,7 @@ use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::{envelope, log as rows, opening};
 
 use crate::base::column;
-use crate::voting::counting::corrections::{Edition, read_original_certificate};
+use crate::voting::counting::corrections::{Version, read_original_certificate};
 use crate::voting::counting::misdated::{find_declaration, is_undeclared};
 use crate::voting::counting::self_check::audit_record_file;
 use crate::voting::counting::source::RecordSource;
@@ -83,7 +83,7 @@ pub struct Revision {
 pub fn current_record_stage(
     ctx: &mut Context<'_>,
     id: &PollId,
-    edition: Edition,
+    version: Version,
 ) -> Result<RecordStage> {
     let (poll, _) = polls::load_public(ctx, id)?;
     if poll.phase() == Phase::Cancelled {
@@ -103,7 +103,7 @@ pub fn current_record_stage(
     }
 
     Ok(match count::outcome(ctx.conn, id)? {
-        Some(outcome) if outcome.is_revised() && edition == Edition::Current => {
+        Some(outcome) if outcome.is_revised() && version == Version::Current => {
             RecordStage::Corrected(Revision {
                 certificate: Digest::of(outcome.certificate.as_bytes()),
                 supplement_size: outcome.supplement_size,
@@ -143,10 +143,10 @@ pub(super) struct CorrectedFiles {
 pub fn write_record<F: Read + Write + Seek + Send>(
     ctx: &mut Context<'_>,
     id: &PollId,
-    edition: Edition,
+    version: Version,
     files: OutputFiles<F>,
 ) -> Result<OutputFiles<F>> {
-    let stage = current_record_stage(ctx, id, edition)?;
+    let stage = current_record_stage(ctx, id, version)?;
     let poll = polls::load_as_system(ctx, id)?;
     if stage == RecordStage::Cancelled {
         let inputs = load_cancelled_poll_inputs(ctx, poll)?;

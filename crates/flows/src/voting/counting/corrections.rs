@@ -20,7 +20,7 @@ const CORRECTIONS_COLUMN: &str = "results.corrections";
 /// Which version of a result or record to return. They differ after a correction, and the records
 /// also after any new disclosure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Edition {
+pub enum Version {
     Current,
     Original,
 }
@@ -105,7 +105,7 @@ pub fn save_corrected_record(
     record: Digest,
 ) -> Result<bool> {
     polls::lock_as_system(ctx, id)?;
-    if current_record_stage(ctx, id, Edition::Current)? != stage {
+    if current_record_stage(ctx, id, Version::Current)? != stage {
         return Ok(false);
     }
 

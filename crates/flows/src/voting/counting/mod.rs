@@ -19,6 +19,7 @@
 mod begin;
 mod bundle;
 mod corrections;
+pub mod full_record;
 mod misdated;
 mod open;
 mod progress;
@@ -32,7 +33,7 @@ mod trustees;
 pub use begin::{DueStep, Step, begin, list_due_steps};
 pub(crate) use bundle::parse_results;
 pub use bundle::{OutputFiles, RecordStage, current_record_stage, write_record};
-pub use corrections::{Edition, save_corrected_record};
+pub use corrections::{Version, save_corrected_record};
 pub(crate) use corrections::{add_correction, list_corrections, list_effective_strikes};
 pub use misdated::{declare_misdated, list_misdated};
 pub use open::{decrypt_result, save_result};

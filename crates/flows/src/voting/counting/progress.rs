@@ -8,7 +8,7 @@ use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
-use crate::voting::counting::corrections::{Edition, read_original_certificate};
+use crate::voting::counting::corrections::{Version, read_original_certificate};
 use crate::voting::counting::{Context, Refusal};
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::signed_result::SignedResult;
@@ -86,8 +86,10 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
 pub struct CertifiedResult {
     pub poll: Poll,
     pub counted_at: Timestamp,
-    /// The content of `certificate.jws`.
+    /// The signed certificate with exact areas.
     pub certificate: String,
+    /// The content of the record's `certificate.jws`.
+    pub public_certificate: String,
     /// What the certificate states. Its signature has been verified.
     pub result: SignedResult,
     /// SHA-256 of the certificate.
@@ -104,23 +106,23 @@ pub struct CertifiedResult {
 /// Returns the current result of a public poll. Fails with [`Refusal::NotCounted`] if there is no
 /// result yet.
 pub fn certified_result(ctx: &mut Context<'_>, id: &PollId) -> Result<CertifiedResult> {
-    load_result(ctx, id, Edition::Current)
+    load_result(ctx, id, Version::Current)
 }
 
 /// Like [`certified_result`], but can also return the result as it was before any correction.
 pub fn load_result(
     ctx: &mut Context<'_>,
     id: &PollId,
-    edition: Edition,
+    version: Version,
 ) -> Result<CertifiedResult> {
     let (poll, _) = polls::load_public(ctx, id)?;
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
     let current_digest = Digest::of(outcome.certificate.as_bytes());
-    let (certificate, record) = match edition {
-        Edition::Current => {
+    let (certificate, record) = match version {
+        Version::Current => {
             (outcome.certificate, outcome.corrected_record.unwrap_or(outcome.record))
         }
-        Edition::Original => (read_original_certificate(&outcome)?, outcome.record),
+        Version::Original => (read_original_certificate(&outcome)?, outcome.record),
     };
 
     let opening = opening::find_opening(ctx, id)?.or_inconsistent(id, "has no opening")?;
@@ -134,6 +136,7 @@ pub fn load_result(
     Ok(CertifiedResult {
         poll,
         counted_at: outcome.counted_at,
+        public_certificate: certificate.clone(),
         certificate,
         result,
         digest,

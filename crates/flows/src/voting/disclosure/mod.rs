@@ -1,15 +1,18 @@
 //! Discloses what a result did not count and which legal periods were shortened.
 //!
-//! [`load`] supplies every page and printout. It reads the facts from the poll's log, as verifiers
-//! do. This keeps it fast in a large community, and it still works after the voters are erased.
+//! [`load`] supplies every page and printout. Its facts come from `current::compute`, which takes
+//! what was fixed at the count and the later events. Whatever depends on individual voters is read
+//! from the log, which is fast in a large community and still works after the voters are erased.
 //! Every write transaction ends with [`follow_changes`], which keeps the log up to date.
 
-mod addenda;
 mod answers;
 pub mod caveats;
+mod count_facts;
+mod current;
 mod doubts;
 mod follow;
 mod incidents;
+mod later;
 mod lost_entries;
 mod omissions;
 pub mod own_ballots;
@@ -32,8 +35,9 @@ use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
 use yepiao_store::voting::log::{self as logs, Log};
 
+use self::current::{AtCount, ErasableEvents, LaterEvents};
 use crate::voting::polls::Poll;
-use crate::voting::{counting, log, rulings};
+use crate::voting::{counting, log};
 use crate::{Context, Refusal, Result, ResultExt as _};
 
 /// Returns the disclosure of a poll's current result, or fails with [`Refusal::NotCounted`].
@@ -55,12 +59,17 @@ pub(crate) fn assess(ctx: &mut Context<'_>, poll: &Poll, facts: Facts) -> Result
     Ok(Disclosure::of(&decision, poll.rules.rules(), &strikes, facts, &corrections))
 }
 
-/// Returns the logged doubts and periods, together with the current state of the rulings.
+/// Returns the current facts, as cheaply as a request needs them.
 pub(crate) fn load_facts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
     let log = logs::by_poll(ctx.conn, &poll.row.id)?.ok_or(Refusal::NotCounted)?;
+    if log.sheet_at.is_none() {
+        return find_before_sheet(ctx, poll);
+    }
+
     match find_logged(ctx, &log)? {
-        Some(facts) if !ctx.touched.polls.contains_key(&poll.row.id) => {
-            bring_up_to_date(ctx, poll, facts)
+        Some(logged) if !ctx.touched.polls.contains_key(&poll.row.id) => {
+            let later = LaterEvents::load(ctx, poll, &logged, ErasableEvents::recall(&logged))?;
+            current::compute(AtCount::of(&logged), later)
         }
         // The log lacks this transaction's changes, and releases up to 0.5.0 logged no facts.
         logged => find_current(ctx, poll, &log, logged.as_ref()),
@@ -69,49 +78,40 @@ pub(crate) fn load_facts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
 
 /// Logs the facts just before the paper tally sheet, so that the trustees sign them with it.
 pub(crate) fn log_before_sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let log = logs::lock(ctx.conn, &poll.row.id)?.ok_or(Refusal::NotCounted)?;
-    let facts = find_current(ctx, poll, &log, None)?;
+    logs::lock(ctx.conn, &poll.row.id)?.ok_or(Refusal::NotCounted)?;
+    let facts = find_before_sheet(ctx, poll)?;
     append(ctx, poll, State::Closed, &facts)
 }
 
-/// Returns the facts as they are now, whatever the log states.
+fn find_before_sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
+    let counted = count_facts::collect(ctx, poll)?;
+
+    let erasable = ErasableEvents::load(ctx, poll, counted.doubts.clone())?;
+    let later = LaterEvents::load(ctx, poll, &counted, erasable)?;
+    current::compute(AtCount::of(&counted), later)
+}
+
+/// Returns the facts of a poll whose tally sheet is logged, without relying on the log to be up to
+/// date.
 fn find_current(
     ctx: &mut Context<'_>,
     poll: &Poll,
     log: &Log,
     logged: Option<&Facts>,
 ) -> Result<Facts> {
-    let facts = match logged {
-        Some(facts) if erasure::is_erased(ctx.conn, &poll.row.id)? => facts.clone(),
-        _ => gather(ctx, poll, log, logged)?,
+    let erasable = match logged {
+        Some(logged) if erasure::is_erased(ctx.conn, &poll.row.id)? => {
+            ErasableEvents::recall(logged)
+        }
+        _ => {
+            let doubts = doubts::load_after_sheet(ctx, poll, log, logged)?;
+            ErasableEvents::load(ctx, poll, doubts)?
+        }
     };
-    bring_up_to_date(ctx, poll, facts)
-}
 
-/// Collects the facts from the database.
-fn gather(ctx: &mut Context<'_>, poll: &Poll, log: &Log, logged: Option<&Facts>) -> Result<Facts> {
-    let mut facts = logged.cloned().unwrap_or_default();
-    if log.sheet_at.is_some() {
-        // Incidents and most addenda concern the voting and the count, so they stay as logged.
-        facts.doubts = doubts::load_after_sheet(ctx, poll, log, logged)?;
-    } else {
-        facts.incidents = incidents::list(ctx, poll)?;
-        let mut scales = doubts::add_to_facts(ctx, poll, &mut facts)?;
-        facts.addenda = addenda::list_fixed(ctx, poll, &facts, &mut scales)?;
-        facts.fit_addenda_into_log();
-        facts.addenda.extend(find_upheld_omissions(ctx, poll)?);
-    }
-
-    facts.periods = short_periods::list(ctx, poll)?;
-    addenda::update(ctx, poll, &mut facts.addenda)?;
-    Ok(facts)
-}
-
-fn bring_up_to_date(ctx: &mut Context<'_>, poll: &Poll, earlier: Facts) -> Result<Facts> {
-    let mut facts = Facts { miscount: false, stands: None, corrections: 0, ..earlier };
-    addenda::refresh(ctx, poll, &mut facts.addenda)?;
-    rulings::add_to_facts(ctx, poll, &mut facts)?;
-    Ok(facts)
+    let logged = logged.cloned().unwrap_or_default();
+    let later = LaterEvents::load(ctx, poll, &logged, erasable)?;
+    current::compute(AtCount::of(&logged), later)
 }
 
 fn find_logged(ctx: &mut Context<'_>, log: &Log) -> Result<Option<Facts>> {

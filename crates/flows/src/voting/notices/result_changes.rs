@@ -1,6 +1,6 @@
 //! Tells owners how a corrected result differs from the original one.
 
-use crate::voting::counting::{self, Edition};
+use crate::voting::counting::{self, Version};
 use crate::voting::polls::Poll;
 use crate::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
 use crate::{Context, Result};
@@ -12,7 +12,7 @@ pub(super) fn describe(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>
         return Ok(Vec::new());
     }
 
-    let original = counting::load_result(ctx, &poll.row.id, Edition::Original)?.result;
+    let original = counting::load_result(ctx, &poll.row.id, Version::Original)?.result;
     let mut lines = Vec::new();
     for (number, (before, after)) in (1_u32..).zip(original.items.iter().zip(&current.items)) {
         // A recount may have replaced the first winners, so naming them would spare the real ones.

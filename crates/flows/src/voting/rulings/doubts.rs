@@ -102,14 +102,10 @@ pub(crate) fn has_settled(ctx: &mut Context<'_>, poll: &Poll, objection: i64) ->
 }
 
 /// Completes the facts with what the rulings say. Their doubts must already be filled in.
-pub(crate) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts) -> Result<()> {
-    let rulings = list(ctx, poll)?;
-    let upheld = findings::list_upheld(ctx, poll)?;
+pub(crate) fn apply_to_facts(facts: Facts, rulings: &[Ruling], upheld: &[Upheld]) -> Result<Facts> {
     let recount = rulings.iter().find(|ruling| ruling.is_finished_recount());
-
-    facts.corrections = rulings.iter().filter(|ruling| ruling.correction.is_some()).count();
-    facts.miscount = match recount {
-        Some(recount) => !covers_miscounts(recount, &upheld),
+    let miscount = match recount {
+        Some(recount) => !covers_miscounts(recount, upheld),
         None => upheld.iter().any(|objection| objection.miscount),
     };
 
@@ -117,10 +113,15 @@ pub(crate) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts
     let stands = rulings.iter().rfind(|ruling| {
         ruling.is_confirmed(RulingKind::Stands)
             && recount.is_none_or(|recount| recount.number < ruling.number)
-            && covers_doubts(ruling, facts, &upheld)
+            && covers_doubts(ruling, &facts, upheld)
     });
-    facts.stands = stands.map(describe_stands).transpose()?;
-    Ok(())
+
+    Ok(Facts {
+        miscount,
+        stands: stands.map(describe_stands).transpose()?,
+        corrections: rulings.iter().filter(|ruling| ruling.correction.is_some()).count(),
+        ..facts
+    })
 }
 
 fn covers_doubts(ruling: &Ruling, facts: &Facts, upheld: &[Upheld]) -> bool {

@@ -26,7 +26,7 @@ use std::collections::BTreeMap;
 
 pub(crate) use advice::INVITE_SUPERVISOR;
 pub use doubts::{Awaited, find_awaited};
-pub(crate) use doubts::{add_to_facts, check_settled, has_settled};
+pub(crate) use doubts::{apply_to_facts, check_settled, has_settled};
 pub(crate) use effects::finish_recount;
 pub use options::RulingOption;
 pub use overview::{OpenProposal, Overview, load_overview};
@@ -177,7 +177,7 @@ impl Ruling {
     }
 }
 
-fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Ruling>> {
+pub(crate) fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Ruling>> {
     let rows = rows::list(ctx.conn, &poll.row.id)?;
     rows.iter().map(|row| Ok(column::from_json(CONTENT_COLUMN, &row.content)?)).collect()
 }

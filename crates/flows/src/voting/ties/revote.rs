@@ -12,7 +12,7 @@ use yepiao_election::ruling::Remedy;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::revote as revotes;
 
-use crate::voting::counting::Edition;
+use crate::voting::counting::Version;
 use crate::voting::polls::signed_result::{SignedResult, Tie};
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
@@ -41,7 +41,7 @@ pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<b
         return Ok(false);
     }
 
-    let original = counting::load_result(ctx, first_round, Edition::Original)?.result;
+    let original = counting::load_result(ctx, first_round, Version::Original)?.result;
     Ok(find_seat_tie(original) != Some(tie))
 }
 

@@ -46,9 +46,10 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     Reading { measured: "", once: "voting_revoke_checks", without_data: "" },
     // The whole record, or a whole archive.
     Reading {
-        measured: "counting_record counting_people counting_area",
+        measured: "counting_record counting_people counting_download_full_record",
         once: "",
-        without_data: ""
+        // One needs signed ballots, and the other a trustee's link.
+        without_data: "counting_area counting_download_trustee_record",
     },
     // Shows or counts every signature. Opening copies every phone number, so that the staff cannot
     // change one afterwards.
@@ -196,7 +197,8 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          public_notice public_notice_frozen
          petitions_request_initiator_code petitions_create_initiator_pass petitions_abandon_petition
          petitions_resume_initiator petitions_forget_initiator
-         counting_show_time_stamps counting_download_opening_stamp counting_download_certificate_stamp",
+         counting_show_time_stamps counting_download_opening_stamp counting_download_certificate_stamp
+         counting_download_exact_certificate",
     ),
     (
         "finds one voter by flat, slip, paper or credential, each of which has an index or is kept in memory",

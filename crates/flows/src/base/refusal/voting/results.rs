@@ -106,6 +106,26 @@ refusal_table! {
             "The count is not ready to check and sign yet. Please come back later"
         ]
     ),
+    /// The file would show which flat has which credential.
+    FullRecordOnly => (
+        403,
+        "full_record_only",
+        [
+            "为防止推算出各户的选择，这个文件不公开，只在完整档案里。请找街道、审计人或钥匙保管人核对",
+            "This file could reveal a household's choice, so it is only in the full record. The \
+             chair, supervisors, auditors and trustees can download that"
+        ]
+    ),
+    /// The poll is final or cancelled.
+    TrusteeAccessEnded => (
+        410,
+        "trustee_access_ended",
+        [
+            "这次表决已经结束，保管人不能再下载完整档案。需要核对的，请找街道或负责人",
+            "This poll has ended, so trustees can no longer download its full record. Ask a \
+             supervisor or the chair"
+        ]
+    ),
     /// Too few trustees have signed the closing statement.
     TooFewSigned => (
         409,
