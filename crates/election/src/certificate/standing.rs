@@ -57,7 +57,6 @@ impl<'a> ItemStanding<'a> {
     /// Applies any annulment to a signed item.
     pub fn of(item: &'a DecisionItem, is_annulled: bool) -> Self {
         let (status, leaders): (Verdict, &[Candidate]) = match item {
-            _ if is_annulled => (Verdict::Annulled, &[]),
             DecisionItem::Committee(result) => {
                 (result.readings.by_rule.verdict.into(), &result.elected)
             }
@@ -66,8 +65,13 @@ impl<'a> ItemStanding<'a> {
             }
             DecisionItem::Matter(result) => (result.readings.by_rule.verdict.into(), &[]),
         };
+        Self::new(status, leaders, is_annulled)
+    }
 
-        let winners = if status == Verdict::TooFewElected { &[] } else { leaders };
+    pub(super) fn new(verdict: Verdict, leaders: &'a [Candidate], is_annulled: bool) -> Self {
+        let status = if is_annulled { Verdict::Annulled } else { verdict };
+        let has_effect = !matches!(status, Verdict::Annulled | Verdict::TooFewElected);
+        let winners = if has_effect { leaders } else { &[] };
         Self { status, winners }
     }
 }

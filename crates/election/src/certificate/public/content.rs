@@ -202,6 +202,14 @@ impl PublicItem {
         }
     }
 
+    pub const fn turnout(&self) -> PublicTurnoutByChannel {
+        match self {
+            Self::Committee(item) => item.turnout,
+            Self::Matter(item) => item.turnout,
+            Self::Choice(item) => item.turnout,
+        }
+    }
+
     pub fn options(&self) -> &[PublicOption] {
         match self {
             Self::Committee(item) => &item.options,

@@ -6,6 +6,7 @@ mod content;
 mod conversion;
 mod ranges;
 mod sentences;
+mod standing;
 #[cfg(test)]
 mod tests;
 
