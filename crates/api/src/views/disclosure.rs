@@ -5,7 +5,6 @@ use utoipa::ToSchema;
 use yepiao_election::disclosure::{Disclosure, Level, Line};
 use yepiao_flows::voting::disclosure::second_tally::SecondTally;
 
-use crate::views::PeopleAndArea;
 use crate::views::polls::BilingualText;
 
 /// What the current result did not count, which legal periods were shortened, and whether this
@@ -58,16 +57,26 @@ pub enum RemarkLevel {
 #[derive(Serialize, ToSchema)]
 pub struct ResultSecondTally {
     /// The owners who were added. Each has a recorded delivery and returned no ballot.
-    silent: PeopleAndArea,
+    silent: SilentOwners,
     explanation: BilingualText,
     /// The figures of each item that is in force. Empty if nobody was added.
     lines: Vec<BilingualText>,
 }
 
+/// The owners who are added to the majority.
+#[derive(Serialize, ToSchema)]
+struct SilentOwners {
+    people: u64,
+    /// Their area in 0.01 m². Only the full edition has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    area: Option<u64>,
+}
+
 impl From<SecondTally> for ResultSecondTally {
-    fn from(SecondTally { silent, explanation, lines }: SecondTally) -> Self {
+    fn from(SecondTally { silent_people, silent_area, explanation, lines }: SecondTally) -> Self {
         Self {
-            silent: silent.into(),
+            silent: SilentOwners { people: silent_people, area: silent_area },
             explanation: explanation.into(),
             lines: lines.into_iter().map(BilingualText::from).collect(),
         }

@@ -189,8 +189,11 @@ impl PollResult {
         } = certified;
         let caveats = caveats::list(ctx, &poll)?;
         let disclosure = disclosure::load(ctx, &poll)?;
-        let second_tally =
-            if superseded_by.is_none() { second_tally::load(ctx, &poll)? } else { None };
+        let second_tally = if superseded_by.is_none() {
+            second_tally::load(ctx, &poll, yepiao_election::record::Edition::Full)?
+        } else {
+            None
+        };
 
         let mut decision: Decision = parse_payload(&certificate)?;
         let mut items = Vec::new();

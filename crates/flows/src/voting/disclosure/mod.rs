@@ -31,6 +31,7 @@ pub(crate) use scales::Scales;
 use yepiao_election::certificate::Decision;
 use yepiao_election::disclosure::{Disclosure, Facts};
 use yepiao_election::log::leaf::{Entry, State};
+use yepiao_election::record::Edition;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
 use yepiao_store::voting::log::{self as logs, Log};
@@ -42,21 +43,43 @@ use crate::{Context, Refusal, Result, ResultExt as _};
 
 /// Returns the disclosure of a poll's current result, or fails with [`Refusal::NotCounted`].
 pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
+    load_edition(ctx, poll, Edition::Full)
+}
+
+/// Like [`load`], for readers of this edition. The public one has the same warnings, but no areas.
+pub fn load_edition(ctx: &mut Context<'_>, poll: &Poll, edition: Edition) -> Result<Disclosure> {
     let facts = load_facts(ctx, poll)?;
-    let mut disclosure = assess(ctx, poll, facts)?;
+    let mut disclosure = assess_for_edition(ctx, poll, facts, edition)?;
     disclosure.add_lines(unsigned::list_lines(ctx, poll)?);
     Ok(disclosure)
 }
 
 /// Works out what these facts would mean for a poll's current result.
 pub(crate) fn assess(ctx: &mut Context<'_>, poll: &Poll, facts: Facts) -> Result<Disclosure> {
+    assess_for_edition(ctx, poll, facts, Edition::Full)
+}
+
+fn assess_for_edition(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    facts: Facts,
+    edition: Edition,
+) -> Result<Disclosure> {
     let id = &poll.row.id;
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
     let decision = Decision::read(&outcome.certificate).or_corrupt("results.certificate")?;
 
     let strikes = counting::list_effective_strikes(ctx, poll)?;
     let corrections = counting::list_corrections(ctx, id)?;
-    Ok(Disclosure::of(&decision, poll.rules.rules(), &strikes, facts, &corrections))
+    let rules = poll.rules.rules();
+    let exact = Disclosure::of(&decision, rules, &strikes, facts, &corrections);
+
+    Ok(match edition {
+        Edition::Full => exact,
+        Edition::Public => exact
+            .in_head_counts(&decision, rules, &strikes, &corrections)
+            .or_internal("a disclosure without a public edition")?,
+    })
 }
 
 /// Returns the current facts, as cheaply as a request needs them.

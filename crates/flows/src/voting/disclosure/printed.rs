@@ -55,7 +55,7 @@ pub fn load_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<PrintedDisclos
     for line in super::load(ctx, poll)?.lines {
         printed.add(line);
     }
-    if let Some(tally) = second_tally::load(ctx, poll)? {
+    if let Some(tally) = second_tally::load(ctx, poll, yepiao_election::record::Edition::Full)? {
         printed.second_tally = tally.into_printed();
     }
     Ok(printed)

@@ -7,6 +7,7 @@ use yepiao_election::certificate::{
 };
 use yepiao_election::language::Text;
 use yepiao_election::outcome::{CommitteeReading, CommitteeVerdict, MatterVerdict};
+use yepiao_election::record::Edition;
 use yepiao_election::rules::NonResponse;
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_store::upkeep::erasure;
@@ -34,8 +35,10 @@ const NO_QUORUM: Text = ["参与的仍不到三分之二。", "Turnout is still 
 
 /// The second tally of a poll's current result, in words.
 pub struct SecondTally {
-    /// The owners who were added to the majority.
-    pub silent: Weight,
+    /// The number of owners who were added to the majority.
+    pub silent_people: u64,
+    /// Their area. `None` in the public edition.
+    pub silent_area: Option<u64>,
     /// Says who was added, and that the result does not change.
     pub explanation: Text<String>,
     /// A line for each item that has not been annulled. Empty if nobody was added.
@@ -43,8 +46,18 @@ pub struct SecondTally {
 }
 
 impl SecondTally {
-    fn empty(reason: Text) -> Self {
-        Self { silent: Weight::ZERO, explanation: reason.map(str::to_owned), lines: Vec::new() }
+    fn new(
+        silent: Weight,
+        edition: Edition,
+        explanation: Text<String>,
+        lines: Vec<Text<String>>,
+    ) -> Self {
+        let silent_area = (edition == Edition::Full).then_some(silent.area);
+        Self { silent_people: silent.people, silent_area, explanation, lines }
+    }
+
+    fn empty(reason: Text, edition: Edition) -> Self {
+        Self::new(Weight::ZERO, edition, reason.map(str::to_owned), Vec::new())
     }
 
     /// Returns the Chinese paragraphs for a printout.
@@ -57,19 +70,19 @@ impl SecondTally {
 }
 
 /// Returns `None` if the rules have no second tally, or if the deliveries have been erased.
-pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<SecondTally>> {
+pub fn load(ctx: &mut Context<'_>, poll: &Poll, edition: Edition) -> Result<Option<SecondTally>> {
     let id = &poll.row.id;
     let is_promised = poll.rules.rules().non_response.value == NonResponse::FollowsMajority;
     if !is_promised || poll.list_items_in_force().is_empty() || erasure::is_erased(ctx.conn, id)? {
         return Ok(None);
     }
     if poll.omits_platform_votes() {
-        return Ok(Some(SecondTally::empty(NO_VOTER_LIST)));
+        return Ok(Some(SecondTally::empty(NO_VOTER_LIST, edition)));
     }
 
     let silent = silent::weigh(ctx, poll)?;
     if silent == Weight::ZERO {
-        return Ok(Some(SecondTally::empty(NOBODY)));
+        return Ok(Some(SecondTally::empty(NOBODY, edition)));
     }
 
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
@@ -80,14 +93,14 @@ pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<SecondTally>> {
         .or_internal("a second tally that does not fit the result")?;
 
     let items = decision.items.iter().zip(&readings).enumerate();
-    let lines = items
-        .filter(|(position, _)| !poll.is_annulled(*position))
-        .map(|(position, (item, reading))| describe_item(position, item, reading.as_ref()));
-    Ok(Some(SecondTally { silent, explanation: explain(silent), lines: lines.collect() }))
+    let lines = items.filter(|(position, _)| !poll.is_annulled(*position)).map(
+        |(position, (item, reading))| describe_item(position, item, reading.as_ref(), edition),
+    );
+    Ok(Some(SecondTally::new(silent, edition, explain(silent, edition), lines.collect())))
 }
 
-fn explain(silent: Weight) -> Text<String> {
-    let [zh, en] = format_weight(silent);
+fn explain(silent: Weight, edition: Edition) -> Text<String> {
+    let [zh, en] = format_weight(silent, edition);
     [
         format!("按议事规则，把有送达记录而没有投票的 {zh}计入多数意见。这项统计不改变表决结果。"),
         format!(
@@ -101,24 +114,25 @@ fn describe_item(
     position: usize,
     item: &DecisionItem,
     reading: Option<&SecondReading>,
+    edition: Edition,
 ) -> Text<String> {
     let [zh, en] = match reading {
         None => NO_MAJORITY.map(str::to_owned),
         Some(SecondReading::Matter(votes, reading)) => {
-            let [favour_zh, favour_en] = format_weight(votes.favour);
-            let [against_zh, against_en] = format_weight(votes.against);
+            let [favour_zh, favour_en] = format_weight(votes.favour, edition);
+            let [against_zh, against_en] = format_weight(votes.against, edition);
             let votes = [
                 format!("同意 {favour_zh}；反对 {against_zh}"),
                 format!("In favour: {favour_en}. Against: {against_en}"),
             ];
-            join(reading.took_part, votes, judge_proposal(reading.verdict))
+            join(format_weight(reading.took_part, edition), votes, judge_proposal(reading.verdict))
         }
         Some(SecondReading::Choice(votes, reading)) => {
-            let votes = list_votes(item.options(), votes, 0..votes.len());
-            join(reading.took_part, votes, judge_choice(reading.verdict))
+            let votes = list_votes(item.options(), votes, 0..votes.len(), edition);
+            join(format_weight(reading.took_part, edition), votes, judge_choice(reading.verdict))
         }
         Some(SecondReading::Committee(votes, reading)) => {
-            describe_election(item.options(), &votes.favour, reading)
+            describe_election(item.options(), &votes.favour, reading, edition)
         }
     };
 
@@ -131,6 +145,7 @@ fn describe_election(
     candidates: &[OptionTotals],
     votes: &[Weight],
     reading: &CommitteeReading,
+    edition: Edition,
 ) -> Text<String> {
     let approvals = reading.approvals.iter().enumerate();
     let leaders: Vec<usize> =
@@ -149,7 +164,8 @@ fn describe_election(
             ["这样算，以上候选人的票数过半。", "On this count, these candidates have a majority."]
         }
     };
-    join(reading.took_part, list_votes(candidates, votes, leaders), verdict)
+    let votes = list_votes(candidates, votes, leaders, edition);
+    join(format_weight(reading.took_part, edition), votes, verdict)
 }
 
 const fn judge_proposal(verdict: MatterVerdict) -> Text {
@@ -181,10 +197,11 @@ fn list_votes(
     options: &[OptionTotals],
     votes: &[Weight],
     positions: impl IntoIterator<Item = usize>,
+    edition: Edition,
 ) -> Text<String> {
     let describe = |position: usize| {
         let name = &options.get(position)?.name;
-        let [zh, en] = format_weight(*votes.get(position)?);
+        let [zh, en] = format_weight(*votes.get(position)?, edition);
         Some((format!("{name} {zh}"), format!("{name}: {en}")))
     };
 
@@ -192,8 +209,8 @@ fn list_votes(
     [zh.join("；"), en.join(". ")]
 }
 
-fn join(took_part: Weight, votes: Text<String>, verdict: Text) -> Text<String> {
-    let [turnout_zh, turnout_en] = format_weight(took_part);
+fn join(turnout: Text<String>, votes: Text<String>, verdict: Text) -> Text<String> {
+    let [turnout_zh, turnout_en] = turnout;
     let [votes_zh, votes_en] = votes;
     let [verdict_zh, verdict_en] = verdict;
     [
@@ -202,7 +219,11 @@ fn join(took_part: Weight, votes: Text<String>, verdict: Text) -> Text<String> {
     ]
 }
 
-fn format_weight(Weight { people, area }: Weight) -> Text<String> {
+/// The public edition has no area, because subtracting the silent owners would give an answer's.
+fn format_weight(Weight { people, area }: Weight, edition: Edition) -> Text<String> {
     let area = SquareMetres(area);
-    [format!("{people} 人、{area} ㎡"), format!("{people} with {area} m²")]
+    match edition {
+        Edition::Public => [format!("{people} 人"), people.to_string()],
+        Edition::Full => [format!("{people} 人、{area} ㎡"), format!("{people} with {area} m²")],
+    }
 }
