@@ -19,7 +19,8 @@ pub const PLEDGES_FOLDER: &str = "pledges";
 pub const PLATFORM_FOLDER: &str = "platform";
 const APPLICATION_FOLDER: &str = "application";
 const MINUTES_FOLDER: &str = "minutes";
-const SUMMARY_FOLDER: &str = "summary";
+/// The folder for the signed summary table, which has the exact figures.
+pub const SUMMARY_FOLDER: &str = "summary";
 
 /// The part of a result that a document states. If it changes, the document is outdated.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -19,7 +19,7 @@ use super::words::{
     describe_counting, describe_counting_by_number, describe_minimum_size, describe_ranking,
 };
 use super::{Kind, Known, Notice, Part, PartText, Window, silence_words};
-use crate::ballot_kind::{BallotKind, describe_who_sees_choices};
+use crate::ballot_kind::{BallotKind, WHO_SEES_EXACT_AREAS, describe_who_sees_choices};
 use crate::course::Course;
 use crate::nomination::shown_building;
 use crate::notice::basis::cite;
@@ -159,8 +159,11 @@ fn draft_part(
                     + &describe_minimum_size(item, facts.rules, known.formation)
             });
             let ranking = ranking.unwrap_or_default();
+            // The part on how to vote says who sees a signed ballot.
+            let secrecy =
+                if known.ballot == BallotKind::Secret { WHO_SEES_EXACT_AREAS } else { "" };
             format!(
-                "{}{ranking}{}",
+                "{}{ranking}{}{secrecy}",
                 describe_counting_by_number(facts.package),
                 describe_run_off(facts.package, facts.rules)
             )

@@ -43,7 +43,6 @@ pub use sentence::{
     candidate_sentence, choice_sentences, committee_sentence, matter_sentence,
     participation_sentence, reading_label, struck_sentence,
 };
-pub use sentence::{qualified_participation_sentence, unseated_candidate_sentence};
 pub(crate) use stable::Uncertainty;
 pub use turnout::{OutcomeFault, Readings, Turnout};
 

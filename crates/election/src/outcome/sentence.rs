@@ -136,28 +136,6 @@ pub(crate) fn participation_in_figures(
     }
 }
 
-/// States in Chinese that the counted ballots reach the quorum, without calling the vote valid.
-/// Returns `None` if they do not reach it. This sentence is never signed.
-pub fn qualified_participation_sentence(took_part: Weight, total: Weight) -> Option<String> {
-    let participation = super::turnout::Participation::of(took_part, total);
-    let part = describe_weight(Chinese, took_part);
-    let all = describe_weight(Chinese, total);
-    let standing = describe_comparison(Chinese, participation.standing, quorum_wording(Chinese));
-
-    participation.reached.then(|| {
-        format!(
-            "参加表决的业主 {part}（全体 {all}），{standing}，按已计入的票达到参与比例（民法典第二百七十八条）。"
-        )
-    })
-}
-
-/// Describes in Chinese a candidate who has both majorities in an election that formed no
-/// committee. This sentence is never signed.
-pub fn unseated_candidate_sentence(name: &str, favour: Weight) -> String {
-    let votes = describe_weight(Chinese, favour);
-    format!("{name}得到 {votes}同意，都过半数，因为不足最低人数，不就任。")
-}
-
 /// The outcome of a matter called `title`.
 pub fn matter_sentence(
     language: Language,

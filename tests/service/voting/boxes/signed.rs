@@ -149,7 +149,11 @@ fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {
     assert!(package.contains("本次表决只用纸质选票，记名投票。"), "{package}");
 
     for text in [print_ballots(&team), draft_meeting_notice(&team)] {
-        assert!(text.contains("计票人会看到您的选择。") && !text.contains("每户的选择"), "{text}");
+        assert!(
+            text.contains("计票人会看到您的选择。别人从公布的合计也可能看出来。")
+                && !text.contains("每户的选择"),
+            "{text}"
+        );
         assert_suits_signed_ballots(&text);
     }
 

@@ -3,16 +3,16 @@
 //! The sentences contain titles and names, so their words say nothing reliable about their purpose.
 //! Their order does, because the certificate's format fixes it.
 
-use yepiao_election::language::Language;
-use yepiao_election::outcome::{
-    participation_sentence, qualified_participation_sentence, unseated_candidate_sentence,
-};
-use yepiao_election::weight::Weight;
+use yepiao_election::weight::{SquareMetres, Weight};
 
-use crate::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
+use crate::voting::polls::signed_result::{ItemKind, ItemTotals, OptionVotes, Verdict};
 
 /// The number of fixed answers after a choice's options: "none of these" (都不同意) and "abstain" (弃权).
 const ANSWERS_AFTER_OFFERS: usize = 2;
+
+/// How a signed sentence ends if the quorum was reached, and how it ends beside a warning.
+const VALID: &str = "表决有效（民法典第二百七十八条）。";
+const QUALIFIED: &str = "按已计入的票达到参与比例（民法典第二百七十八条）。";
 
 /// An item's result in Chinese sentences.
 pub struct ResultSentences {
@@ -41,7 +41,7 @@ impl ItemTotals {
         let reading = &self.readings.by_rule;
         let option_count = match self.kind {
             ItemKind::Committee => self.options.len(),
-            ItemKind::Choice if reading.took_part != Weight::ZERO => {
+            ItemKind::Choice if reading.took_part.people > 0 => {
                 self.options.len().saturating_sub(ANSWERS_AFTER_OFFERS)
             }
             ItemKind::Choice | ItemKind::Matter => 0,
@@ -76,21 +76,14 @@ impl ItemTotals {
     /// Rewords the sentences about the quorum for a result that comes with a warning. As signed,
     /// they call the vote valid (表决有效), which owners would take as the last word.
     pub(crate) fn qualify_turnout(&mut self) {
-        let total = self.turnout.both.total;
         let comparison_start =
             self.sentences.len().saturating_sub(self.sort_sentences().comparison.len());
-        let turnouts = [
-            (usize::from(self.has_scope), self.readings.by_rule.took_part),
-            (comparison_start, self.readings.otherwise.took_part),
-        ];
 
-        for (position, took_part) in turnouts {
-            if let Some(qualified) = qualified_participation_sentence(took_part, total)
-                && let Some(sentence) = self.sentences.get_mut(position)
+        for position in [usize::from(self.has_scope), comparison_start] {
+            if let Some(sentence) = self.sentences.get_mut(position)
+                && let Some(figures) = sentence.zh.strip_suffix(VALID)
             {
-                // The comparison starts with a label, which must stay.
-                let signed = participation_sentence(Language::Chinese, took_part, total);
-                sentence.zh = sentence.zh.replace(&signed, &qualified);
+                sentence.zh = format!("{figures}{QUALIFIED}");
             }
         }
     }
@@ -110,8 +103,14 @@ impl ItemTotals {
             if let Some(sentence) = sentences.options.get_mut(*position)
                 && let Some(candidate) = self.options.get(*position)
             {
-                *sentence = unseated_candidate_sentence(&candidate.name, candidate.votes.both);
+                *sentence = describe_unseated(candidate);
             }
         }
     }
+}
+
+fn describe_unseated(candidate: &OptionVotes) -> String {
+    let Weight { people, area } = candidate.votes.both;
+    let votes = format!("{people} 人、面积 {} ㎡同意，都过半数", SquareMetres(area));
+    format!("{}得到 {votes}，因为不足最低人数，不就任。", candidate.name)
 }

@@ -114,11 +114,9 @@ pub struct CombinedTotal<T> {
     pub both: T,
 }
 
-/// An item's electorate, and its blank and invalid ballots.
+/// An item's blank and invalid ballots.
 #[derive(Debug, Deserialize)]
 pub struct BallotCounts {
-    /// All voters on the roll.
-    pub(super) total: Weight,
     pub blank: Weight,
     pub invalid: Weight,
 }
@@ -134,8 +132,6 @@ pub struct OptionVotes {
 #[derive(Debug, Deserialize)]
 pub struct OutcomeVariants {
     pub by_rule: ItemOutcome,
-    /// The outcome under the other rule for blank and invalid ballots.
-    pub(super) otherwise: ItemOutcome,
 }
 
 /// The outcome of an item. Candidates are identified by their position in the published order.
