@@ -34,12 +34,23 @@ async function render(
 }
 
 it.each([
-  ['overview', () => import('../src/public/home/HomeScreen.vue')],
+  ['overview', () => import('../src/public/home/HomeScreen.vue'), '手机'],
+  ['voting guide', () => import('../src/public/vote/VoteScreen.vue'), '通知单'],
+])('the %s mentions voting by phone unless the poll is paper-only', async (_, load, word) => {
+  expect(await render(load(), { poll: POLL })).toContain(word);
+  expect(await render(load(), { poll: { ...POLL, paper_only: true } })).not.toMatch(/手机|通知单/);
+});
+
+it.each([
   ['voting guide', () => import('../src/public/vote/VoteScreen.vue')],
   ['turnout screen', () => import('../src/public/turnout/TurnoutScreen.vue')],
-])('the %s mentions phones unless the poll is paper-only', async (_, load) => {
-  expect(await render(load(), { poll: POLL })).toContain('手机');
-  expect(await render(load(), { poll: { ...POLL, paper_only: true } })).not.toMatch(/手机|通知单/);
+])('the %s says who sees exact areas, unless the ballots are signed', async (_, load) => {
+  const sentence = '负责计票和监督的人能看到精确的面积合计';
+  expect(await render(load(), { poll: POLL })).toContain(sentence);
+
+  const signed = await render(load(), { poll: { ...POLL, paper_only: true, ballot: 'signed' } });
+  expect(signed).toContain('本次是记名投票');
+  expect(signed).not.toContain(sentence);
 });
 
 it.each([false, true])(
@@ -48,7 +59,6 @@ it.each([false, true])(
     const poll = { ...POLL, paper_only: isPaperOnly };
     const form = await render(import('../src/base/requests/RequestForm.vue'), { poll, ways: ['paper'] });
     expect(form).toContain('计票人可能认出');
-    expect(form.includes('不如手机')).toBe(!isPaperOnly);
 
     const request = { way: 'paper', state: 'waiting', due: '2027-01-12T10:00:00Z' };
     const card = await render(import('../src/base/requests/RequestCard.vue'), { request, flat: '', isPaperOnly });

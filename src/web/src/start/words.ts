@@ -5,8 +5,8 @@ export const TEXTS = {
   subtitle: bilingual('业主大会表决服务', "Voting for owners' assemblies"),
   title: bilingual('小区的事，业主一起定', 'Your community, decided together'),
   what: bilingual('业票帮业主大会选业委会、表决小区大事：', 'Owners elect their committee and vote on proposals,'),
-  how: bilingual('手机和纸质选票都能投，结果人人可以核对。', 'by phone or on paper. Anyone can verify the result.'),
-  howOnPaper: bilingual('用纸质选票投票，结果人人可以核对。', 'on paper. Anyone can verify the result.'),
+  how: bilingual('手机和纸质选票都能投，票数人人可以核对。', 'by phone or on paper. Anyone can verify the head count.'),
+  howOnPaper: bilingual('用纸质选票投票，票数人人可以核对。', 'on paper. Anyone can verify the head count.'),
   voted: bilingual('我家投过了', 'We have voted'),
   unknown: bilingual(
     '没有这个网址，可能多打或少打了几个字。下面可以找到要去的地方。',

@@ -1,7 +1,7 @@
 /** Words of the screens that open over the ballot: paper, help, secrecy, and what a receipt is good for. */
 import { said } from '../audit/said.ts';
 import { saidIf } from '../base/said-if.ts';
-import { PAPER_MAY_SHOW, TOTALS_MAY_SHOW } from '../base/secrecy.ts';
+import { SECRET_BALLOT } from '../base/secrecy.ts';
 import { sendsNotices } from '../base/service.ts';
 
 export const ASIDES = {
@@ -27,8 +27,7 @@ export const ASIDES = {
     parts: [
       said('选票在这部手机上加密以后才发出。没有钥匙，工作人员和邻居都打不开它。', 'Your ballot is encrypted on this phone before it is sent. Without the key, neither staff nor your neighbours can open it.'),
       said('钥匙由事先指定的人保管，按规定只用来打开合计。他们如果串通，就能打开单张选票；只有一位保管人时，他自己就能。', 'Trustees hold the key and must decrypt only the totals. If they colluded, they could read a ballot. A sole trustee could do so alone.'),
-      TOTALS_MAY_SHOW,
-      PAPER_MAY_SHOW,
+      SECRET_BALLOT,
       said('您家投没投票是公开的：截止以后，参加名单上有房号、面积和姓。', 'Whether you voted is public. After voting closes, each voter’s flat, area and surname are listed.'),
     ],
   },
@@ -43,8 +42,7 @@ export const ASIDES = {
     title: said('怎样查我的票', 'How to check my ballot'),
     parts: [
       said('再扫一次投票通知单，或扫回执图片上的二维码，就能看到您的票在不在公开记录里。查票码只说明票收到了，看不出选了谁。', 'Scan your slip or receipt to see whether your ballot is in the public log. The tracking code shows that it was received, never your choices.'),
-      said('计票后，任何人都能下载选举档案，从头核对一遍。', 'After the count, anyone can download and verify the record.'),
-      TOTALS_MAY_SHOW,
+      said('计票后，任何人都能下载选举档案，核对选票和人数。面积可以请街道或钥匙保管人核对。', 'After the count, anyone can verify the ballots and head counts. The subdistrict office or a trustee can check the areas.'),
       said('如果记录里没有您的票，请带着回执提出异议。回执上有签名，抵赖不了。', 'If your ballot is missing, object and show your signed receipt as proof.'),
     ],
   },

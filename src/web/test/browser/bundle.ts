@@ -3,6 +3,7 @@
  * certificate.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -33,10 +34,22 @@ export function findFile(files: Files, end: string): Buffer {
   return found[1];
 }
 
-export const readCertificate = (files: Files): Schema<'Certificate'> =>
-  JSON.parse(
-    Buffer.from(findFile(files, 'certificate.jws').toString().split('.')[1] ?? '', 'base64url').toString(),
-  ) as Schema<'Certificate'>;
+type Certificate = Schema<'Certificate'> & { readonly exact?: string };
+
+const decode = (jws: string): Certificate =>
+  JSON.parse(Buffer.from(jws.split('.')[1] ?? '', 'base64url').toString()) as Certificate;
+
+/** Returns the public certificate. */
+export const readCertificate = (files: Files): Certificate => decode(findFile(files, 'certificate.jws').toString());
+
+/** Returns the copy with areas that the public certificate of a full record names. */
+function readExactCertificate(record: Files): Certificate {
+  const { exact } = readCertificate(record);
+  const documents = findFile(record, 'exact/documents.jsonl').toString().split('\n');
+  const found = documents.find((jws) => createHash('sha256').update(jws).digest('hex') === exact);
+  if (!found) throw new Error('the record lacks the exact certificate');
+  return decode(found);
+}
 
 function withTempFolder<T>(act: (folder: string) => T): T {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-bundle-'));
@@ -75,7 +88,7 @@ export function expectToolToAgree(files: Files): void {
       run('verify');
       const { result } = JSON.parse(run('compute-result')) as { result: number[][] };
       // If a question allows blank votes, their count comes first.
-      readCertificate(files).items.forEach(({ options }, at) =>
+      readExactCertificate(record).items.forEach(({ options }, at) =>
         expect(result[at]?.slice(-options.length)).toEqual(options.map(({ electronic }) => electronic[side])),
       );
     }

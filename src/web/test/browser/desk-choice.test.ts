@@ -259,7 +259,6 @@ test('owners choose among three companies in two rounds', async ({ browser, prog
     expect(await row(FINE)).toMatch(/1 人\s+12\.5%[^]*未选中/);
     // Without the blank ballot, four votes out of seven would be a majority.
     await page.getByText(`结论不同（选中${GREEN}）`).waitFor();
-    await page.getByText(/可以从合计推算出来/).waitFor();
     await pressButton(page, '公布结果');
     await takeStep(page, '公布结果');
     await page.getByRole('button', { name: /定稿$/ }).waitFor();

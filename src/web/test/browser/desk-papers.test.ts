@@ -262,7 +262,6 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       ['.total', '.plot i'].map((part) => page.locator(`.day-chart ${part}`).first().boundingBox()),
     );
     expect(figure?.y).toBeGreaterThan((line?.y ?? Infinity) + 2);
-    await page.getByText('从合计可能推算出个别住户的选择').waitFor();
     await inspect(page, 'turnout');
 
     const [sheet] = await Promise.all([page.waitForEvent('download'), pressButton(page, '存为 Excel')]);
@@ -596,7 +595,7 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       '85.71%',
       [0, 2, 3, 4, 5, 7].reduce((sum, voter) => sum + toHundredths(areas[voter]), 0),
     ]);
-    await page.getByText(/至少 \d 人的某项选择可以从合计推算出来/).waitFor();
+    await page.getByText('不得张贴').waitFor();
     await inspect(page, 'result');
 
     await page.getByRole('link', { name: '下载选举档案' }).click();

@@ -133,7 +133,7 @@ test('a ballot with 17 seats and 25 candidates is printed, cast and counted', as
   });
 
   await test.step('every verifier finds the 17 winners', async () => {
-    const record = Buffer.from(await program.bytes(`/api/v1/public/polls/${stage.poll}/record`));
+    const record = Buffer.from(await stage.downloadFullRecord());
     const options = Array.from({ length: CANDIDATES }, (_, index) => {
       const votes = TICKS.includes(index + 1) ? 1 : 0;
       return { electronic: { people: votes }, paper: { people: votes * (CANDIDATES - 1) } };

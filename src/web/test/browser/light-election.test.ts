@@ -289,8 +289,8 @@ async function publishResult(election: Election): Promise<void> {
   await postNotices(election);
 }
 
-async function expectLawfulResult({ story, stage }: Election): Promise<void> {
-  const record = await story.program.bytes(`/api/v1/public/polls/${stage.poll}/record`);
+async function expectLawfulResult({ stage }: Election): Promise<void> {
+  const record = await stage.downloadFullRecord();
   expectVerified(record);
   const { participation, items } = readCertificate(unzip(Buffer.from(record)));
   expect(participation).toMatchObject({ entitled: { people: 23 }, electronic: { people: 10 }, paper: { people: 6 } });

@@ -212,7 +212,7 @@ test('a paper-only election needs no key, SMS or links, and its record verifies'
   expectBriefAndClean(await story.takeStep(chair, '公布结果'));
   await postNotices(election);
 
-  const record = await program.bytes(`/api/v1/public/polls/${stage.poll}/record`);
+  const record = await stage.downloadFullRecord();
   expect(expectVerified(record)).toMatchObject({ verdict: 'valid', log: { ballots: 0, papers: VOTER_COUNT } });
   await expectNoticesWithoutLinks(election);
 

@@ -131,9 +131,9 @@ export class Program {
     return answer.body;
   }
 
-  /** The bytes of something public. */
-  async bytes(path: string): Promise<Uint8Array> {
-    const response = await fetch(this.url + path, { headers: { Connection: 'close' } });
+  /** The bytes of a file. */
+  async bytes(path: string, headers: Record<string, string> = {}): Promise<Uint8Array> {
+    const response = await fetch(this.url + path, { headers: { Connection: 'close', ...headers } });
     if (!response.ok) throw new Error(`${path}: ${response.status}`);
     return new Uint8Array(await response.arrayBuffer());
   }
@@ -243,6 +243,10 @@ export class Person {
     const answer = await this.ask(method, path, more);
     if (answer.status >= 300) throw new Error(`${method} ${path}: ${answer.status} ${JSON.stringify(answer.body)}`);
     return answer.body;
+  }
+
+  bytes(path: string): Promise<Uint8Array> {
+    return this.#program.bytes(path, { Authorization: `Bearer ${this.#token}` });
   }
 
   /** Does something to the newest version. */

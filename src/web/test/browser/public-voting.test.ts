@@ -60,12 +60,12 @@ test('the public page follows a poll from the first vote to the final result', a
       expect(await text(page)).toMatch(/人数 12\.5%\s+还差 5 人\s+1 \/ 8 人\s+需要 6 人/);
       // Drawn as two bars, each with its mark where two thirds are.
       const drawn = await page.locator('.meter').evaluateAll((all) => all.map((meter) => [meter.querySelector('b')?.style.width, meter.querySelector('i')?.style.left]));
-      expect(drawn).toEqual([['12.5%', '66.6667%'], [expect.stringMatching(/^12\.\d+%$/), '66.6667%']]);
-      expect(await text(page)).toContain('可能推算出个别住户的选择');
+      expect(drawn).toEqual([['12.5%', '66.6667%'], [expect.stringMatching(/^(?:10|9\.99\d+)%$/), '66.6667%']]);
+      expect(await text(page)).toContain('负责计票和监督的人能看到精确的面积合计');
     });
     // Who helps, for whoever does not get on with it.
     await reader.visit('', USUAL_PHONE, async (page) => {
-      expect(await page.innerText('.so-far')).toMatch(/已有 1 人投票\s+人数 12\.5%\s+还差 5 人\s+面积 12\.\d%\s+还差 [\d.]+ ㎡/);
+      expect(await page.innerText('.so-far')).toMatch(/已有 1 人投票\s+人数 12\.5%\s+还差 5 人\s+面积不少于 10%\s+最多还差 [\d.]+ ㎡/);
       expect(await inSight(page.locator('h1, .so-far, .foot .button'))).toBe(4);
       expect(await text(page)).toContain(HELPER.name);
       expect(await page.locator('.helper a').getAttribute('href')).toBe('tel:043188880000');
@@ -144,7 +144,7 @@ test('the public page follows a poll from the first vote to the final result', a
     await reader.visit('#/vote', USUAL_PHONE, async (page) => {
       await page.getByRole('link', { name: '人在外地' }).click();
       await page.getByLabel('邮寄纸质选票').check();
-      await page.getByText('纸质选票不如手机保密').waitFor();
+      await page.getByText('票上印有您的面积').waitFor();
       await fillFlat(page, { building: '3', stair: '2', room });
       await page.getByLabel('您现在用的电话').fill('139 0000 2468');
       await shoot(page, 'request-away-form');
@@ -272,7 +272,7 @@ test('the public page follows a poll from the first vote to the final result', a
       expect(words).not.toContain('同意票');
       // Both majorities of each candidate, by people and by area, against half of those that took part.
       const ranking = page.locator('.ranking > li');
-      expect((await ranking.first().innerText()).replace(/\s+/g, ' ')).toMatch(/^1 .+ 7 人 [\d,.]+ ㎡ 当选$/);
+      expect((await ranking.first().innerText()).replace(/\s+/g, ' ')).toMatch(/^1 .+ 7 人 面积过半 当选$/);
       expect(await ranking.locator('.meter > i').evaluateAll((all) => all.map((mark) => mark.style.left))).toEqual(Array(12).fill('50%'));
       // The words of the law are folded away, and within them what another rule would make of it.
       expect(words).not.toContain('民法典第二百七十八条');

@@ -190,6 +190,11 @@ export class Stage {
     await this.step('announce', { opens: at(30), closes: at(40) });
   }
 
+  async downloadFullRecord(): Promise<Uint8Array> {
+    await this.chair.signIn();
+    return this.chair.bytes(`${this.path}/record`);
+  }
+
   /** Waits until the poll is in a state, 30 s at most. */
   async comesTo(state: string): Promise<void> {
     for (let turn = 0; turn < 150; turn += 1) {

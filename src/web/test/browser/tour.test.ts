@@ -86,12 +86,13 @@ class Visitor extends Tourist {
     expect(this.clicks).toBeLessThanOrEqual(MAX_ACTIONS);
     expect([...this.warnings]).toEqual([]);
 
-    // In any community this small, the full report notes that totals can reveal choices. It has no other remark.
     await this.page.getByRole('button', { name: /看核验报告|See the report/ }).click();
     await this.page.getByRole('heading', { name: /全部检查通过|Every check passed/ }).waitFor();
     await this.page.getByText(/找到了您的票，已计入结果|Found your ballot: it is counted/).waitFor();
     await this.look('report');
-    expect([...this.warnings]).toEqual([expect.stringMatching(/从合计|the totals/)]);
+    await expect(this.page.locator('main')).toContainText(/完整档案|full record/i);
+    await expect(this.page.locator('main')).not.toContainText(/公开档案|public record/i);
+    expect([...this.warnings]).toEqual([]);
   }
 }
 

@@ -154,7 +154,7 @@ test('the voting page follows a poll from before it opens until it is cancelled'
     await chooseAll(voter, (name) => isFitForTheOld(page, `vote-photos-${name}`));
     // Before casting, the voter can learn who could know the choice.
     await page.getByRole('button', { name: '别人能知道我选了什么吗' }).click();
-    await page.getByText(/合计可能推算出个别住户的选择/).waitFor();
+    await page.getByText(/负责计票和监督的人能看到精确的面积合计/).waitFor();
     await isFitForTheOld(page, 'vote-secrecy');
     await main(page).click();
     await seeTitle(page, /请核对/);

@@ -121,7 +121,7 @@ export class Voting {
 
   async #record(name: string): Promise<string> {
     const path = join(this.#folder, name);
-    writeFileSync(path, await this.#program.bytes(`/api/v1/public/polls/${this.#stage.poll}/record`));
+    writeFileSync(path, await this.#program.bytes('/api/v1/public/trustee/record', { 'Yepiao-Secret': this.#trustee.secret }));
     return path;
   }
 

@@ -4,15 +4,24 @@ import '../styles/figures.css';
 
 const {
   part,
+  most,
   whole,
   needed,
   pale = false,
-} = defineProps<{ part: number; whole: number; needed?: number | undefined; pale?: boolean }>();
+} = defineProps<{
+  part: number;
+  /** The upper bound, if `part` is only a lower one. */
+  most?: number;
+  whole: number;
+  needed?: number | undefined;
+  pale?: boolean;
+}>();
 const share = (value: number): string => `${whole > 0 ? Math.min(100, (100 * value) / whole) : 0}%`;
 </script>
 
 <template>
   <div class="meter" :class="{ pale }" aria-hidden="true">
+    <span v-if="most !== undefined && most > part" class="possible" :style="{ width: share(most) }" />
     <b :style="{ width: share(part) }" />
     <i v-if="needed !== undefined" :style="{ left: share(needed) }" />
   </div>

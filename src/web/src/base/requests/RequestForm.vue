@@ -17,7 +17,7 @@ import PrivacyNote from '../parts/PrivacyNote.vue';
 import ProblemNote from '../parts/ProblemNote.vue';
 import TextField from '../parts/TextField.vue';
 import { useQuery, type Schema } from '../query.ts';
-import { describePaperSecrecy, PAPER_MAY_SHOW } from '../secrecy.ts';
+import { describePaperSecrecy } from '../secrecy.ts';
 import { sendsNotices } from '../service.ts';
 import { isForPaper, isPending, isRemote, type OwnRequest, type Way } from './request.ts';
 import RequestCard from './RequestCard.vue';
@@ -146,8 +146,8 @@ async function askAgain(): Promise<void> {
       <ol v-if="listStepsOf(way).length > 0" class="request-steps small">
         <li v-for="step in listStepsOf(way)" :key="step">{{ step }}</li>
       </ol>
-      <p v-if="way && isForPaper(way)" class="panel warn small">
-        {{ t(poll.paper_only ? describePaperSecrecy(poll) : PAPER_MAY_SHOW) }}
+      <p v-if="way && isForPaper(way)" class="panel small">
+        {{ t(describePaperSecrecy(poll)) }}
       </p>
     </div>
     <FlatField

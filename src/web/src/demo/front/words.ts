@@ -4,8 +4,8 @@ import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
 export const TEXTS = {
   title: bilingual('选出自己小区的业委会', "Elect your homeowners' committee"),
   lead: bilingual(
-    '手机和纸质选票都能投，结果人人可以核对。',
-    'Owners vote by phone or on paper, and anyone can verify the result.',
+    '手机和纸质选票都能投，票数人人可以核对。',
+    'Owners vote by phone or on paper, and anyone can verify the head count.',
   ),
   vote: bilingual('投票和计票', 'The vote'),
   startVoting: bilingual('开始投票', 'Start voting'),

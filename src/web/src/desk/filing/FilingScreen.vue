@@ -17,12 +17,14 @@ import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { api, download, read } from '../client.ts';
 import ShareButtons from '../scope/ShareButtons.vue';
+import { maySeeExactFigures } from '../exact-figures.ts';
 import { saveBytes } from '../file.ts';
 import { citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import SheetView from '../parts/SheetView.vue';
+import { readResult } from '../result/result.ts';
 import { findFilingDay } from '../timeline/dates.ts';
 import { isCounted } from '../timeline/progress.ts';
 import { WARNING_PLACES } from '../timeline/warnings.ts';
@@ -52,12 +54,16 @@ const filingQuery = useQuery(async () => {
 
   const tasks = tasksOf(context.community.value)?.tasks ?? [];
   const due = findFilingDay(poll, tasks);
-  const papers = listPapers(filing, details.items.some(hasShares));
+  const seesAreas =
+    maySeeExactFigures(context.community.value) ||
+    (isCounted(details.state) && (await readResult(poll)).result.edition === 'full');
+  const papers = listPapers(filing, details.items.some(hasShares), seesAreas);
 
   return {
     details,
     filing,
     papers,
+    seesAreas,
     due,
     law: tasks.find((task) => due && findFilingDay(poll, [task]) === due)?.law,
     verdict: judgeFiling(details.state, filing, due, details.decided_nothing),
@@ -104,11 +110,12 @@ async function onMinutesSaved(): Promise<void> {
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <AskedPart
-    v-slot="{ value: { details, filing, papers, due, law, verdict, ready, counted, isClosed, warnings } }"
+    v-slot="{ value: { details, filing, papers, seesAreas, due, law, verdict, ready, counted, isClosed, warnings } }"
     :asked="filingQuery"
   >
     <PageActions v-if="counted">
       <button
+        v-if="seesAreas"
         type="button"
         class="button"
         :class="{ main: verdict.next === 'download' }"
@@ -136,6 +143,7 @@ async function onMinutesSaved(): Promise<void> {
           {{ t(mayEdit || isClosed ? verdict.advice : TEXTS.readOnlyNote) }}
           <b v-if="due && verdict.isDue">{{ t(describeDaysLeft(due, serviceNow())) }}</b>
         </p>
+        <p v-if="counted && !seesAreas" class="small">{{ t(TEXTS.chairHasAreas) }}</p>
       </div>
       <FinishPart v-if="verdict.next === 'finish'" :key="filing.warnings.length" v-bind="path" @done="refresh" />
       <div v-else-if="verdict.isDue" class="progress">

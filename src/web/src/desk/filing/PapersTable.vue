@@ -41,7 +41,7 @@ function describeState(files: number, outdatedFiles: number): Bilingual {
       </thead>
       <tbody>
         <tr
-          v-for="({ key, name, note, sheet, source, files, outdatedFiles }, index) in papers"
+          v-for="({ key, name, note, sheet, source, isWithheld, files, outdatedFiles }, index) in papers"
           :key="key"
           :class="{ lacking: isCounted && files === 0, wanted: key === highlightedKey && files === 0 }"
         >
@@ -76,6 +76,7 @@ function describeState(files: number, outdatedFiles: number): Bilingual {
           </td>
           <td>
             <FilesButton
+              v-if="!isWithheld"
               :community="community"
               :poll="poll"
               :folder="key"

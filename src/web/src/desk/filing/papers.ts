@@ -1,6 +1,7 @@
 /** The documents in a filing, with their names, signatories and sources. */
 import type { operations } from '../../api/types.ts';
 import type { Schema } from '../../base/query.ts';
+import { withTitles } from '../../base/titles.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api, read } from '../client.ts';
 
@@ -13,9 +14,11 @@ export interface Paper {
   readonly name: Bilingual;
   readonly note?: Bilingual;
   /** The printout to request, if the server can generate this document. */
-  readonly sheet?: Sheet;
+  readonly sheet?: Sheet | undefined;
   /** Where to get the document if it cannot be printed here. */
   readonly source?: Bilingual;
+  /** Whether the user may neither print the document nor open its files. */
+  readonly isWithheld?: boolean;
   readonly files: number;
   /** The files that describe an earlier result, which `files` leaves out. */
   readonly outdatedFiles: number;
@@ -60,9 +63,14 @@ const KNOWN_DOCUMENTS: Readonly<Record<string, Partial<Paper>>> = {
   fund_offers: { source: FROM_COMPANIES },
   fund_shares: { name: bilingual('各户分摊表', 'Each flat’s share'), note: bilingual('盖章', 'stamped') },
 };
+const WITHHELD: Partial<Paper> = {
+  sheet: undefined,
+  source: withTitles(({ chair }) => bilingual(`由${chair.zh}打印、上传`, `the ${chair.en} prints and uploads it`)),
+  isWithheld: true,
+};
 const REQUESTED_NOTE = bilingual('街道：请另交这一份', 'Requested by the office');
 
-export function listPapers({ checklist, dealings }: Schema<'Filing'>, hasShares: boolean): Paper[] {
+export function listPapers({ checklist, dealings }: Schema<'Filing'>, hasShares: boolean, seesAreas: boolean): Paper[] {
   return checklist.map(({ key, zh, en, files, outdated_files: outdatedFiles = 0 }) => ({
     key,
     name: bilingual(zh, en),
@@ -70,6 +78,7 @@ export function listPapers({ checklist, dealings }: Schema<'Filing'>, hasShares:
     outdatedFiles,
     ...KNOWN_DOCUMENTS[key],
     ...(key === 'fund_shares' && hasShares && { sheet: 'shares' as const }),
+    ...(key === 'summary' && !seesAreas && WITHHELD),
     ...(dealings.some(({ id }) => id === key) && { note: REQUESTED_NOTE }),
   }));
 }

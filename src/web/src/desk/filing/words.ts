@@ -39,6 +39,12 @@ export const TEXTS = {
   heading: bilingual('备案', 'Filing'),
   download: bilingual('下载备案包', 'Download the bundle'),
   fileName: bilingual('备案包.zip', 'filing.zip'),
+  chairHasAreas: withTitles(({ chair }) =>
+    bilingual(
+      `汇总表和备案包里有不公开的精确面积，请${chair.zh}打印、下载。`,
+      `The summary and the bundle contain exact areas, so the ${chair.en} prints and downloads them.`,
+    ),
+  ),
   printAll: bilingual('全部打印', 'Print all (in Chinese)'),
   allSheets: bilingual('备案材料', 'Filing documents'),
   remedy: bilingual('去处理', 'Resolve'),

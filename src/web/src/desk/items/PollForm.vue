@@ -99,9 +99,10 @@ function add(subject: string, create = newQuestion): void {
         v-model="fields.extent"
         :questions="fields.questions"
         :wrong="wrong"
-        :is-named="hasSignedBallots"
       >
-        <template #few><SignedVoteOffer :poll="fields" /></template>
+        <template #advice="{ voters }">
+          <SignedVoteOffer v-if="!hasSignedBallots" :poll="fields" :voters="voters" />
+        </template>
       </ScopePicker>
       <ConvenerField v-if="!isFirstAssembly" v-model="fields.convener" />
       <FoldPart :title="t(TEXTS.more)" :open="hasAdvancedSettings || hasAdvancedError">

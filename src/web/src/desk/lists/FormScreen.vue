@@ -229,7 +229,6 @@ async function leaveForm(): Promise<void> {
           :wrong="wrong"
           :words="SCOPE_TEXTS"
           :begins-with-part="isVote && !list"
-          is-named
         />
         <div class="field moment" :class="{ wrong: wrong['days'] }">
           <label :for="`${id}-days`">{{ t(TEXTS.daysToAnswer) }}</label>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Offers to turn a poll into a recorded vote when it has too few voters to be secret. A recorded vote has only one matter,
+ * Offers to turn a poll into a recorded vote, which is simpler for a few voters. A recorded vote has only one matter,
  * so there is a button for each.
  */
 import { computed } from 'vue';
@@ -15,7 +15,9 @@ import { usePlace } from '../work.ts';
 import { fromPoll, draftKey } from './form.ts';
 import { TEXTS } from './words.ts';
 
-const { poll } = defineProps<{ poll: PollText }>();
+const FEW_VOTERS = 30;
+
+const { poll } = defineProps<{ poll: PollText; voters: number }>();
 const router = useRouter();
 const context = usePlace();
 const matters = computed(() =>
@@ -32,7 +34,7 @@ function convertToRecordedVote(matter: Question | undefined): void {
 </script>
 
 <template>
-  <template v-if="matters.length > 0">
+  <div v-if="matters.length > 0 && voters > 0 && voters < FEW_VOTERS" class="panel">
     <p>{{ t(TEXTS.toSignedVoteHint) }}</p>
     <button
       v-for="matter in matters"
@@ -45,5 +47,5 @@ function convertToRecordedVote(matter: Question | undefined): void {
         {{ t(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span>
       </template>
     </button>
-  </template>
+  </div>
 </template>

@@ -65,7 +65,7 @@ export const TEXTS = {
     'What you checked, what you found, and what happens next. No names, flats or phone numbers.',
   ),
   finding: bilingual('对票数有什么影响？', 'How does it affect the votes?'),
-  voters: bilingual('是哪几户（只公开人数和面积）', 'Flats affected (only their number and area are published)'),
+  voters: bilingual('是哪几户（只公开人数）', 'Flats affected (only their number is published)'),
   noVoters: bilingual('请至少加上一户。', 'Add at least one flat.'),
   miscountEffect: bilingual(
     '答复以后，结果暂不生效，要两个人决定是否重新计票。改答复也不能收回这一点。',

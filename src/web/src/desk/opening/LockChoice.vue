@@ -2,10 +2,9 @@
 /** The part of the announcement that explains the locks which follow it, and asks who generates the credentials. */
 import { ref, useId, watchEffect } from 'vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import SecrecyNote from '../parts/SecrecyNote.vue';
 import { PAPER_ONLY, REASONS, TEXTS } from './words.ts';
 
-const { isPaperOnly } = defineProps<{ community: string; poll: string; isPaperOnly: boolean }>();
+const { isPaperOnly } = defineProps<{ isPaperOnly: boolean }>();
 const emit = defineEmits<{
   /** The reason for letting the service generate the credentials, or `undefined` if nothing is to be locked yet. */
   chosen: [because: string | undefined];
@@ -46,5 +45,4 @@ const WORDS = {
       {{ t(WORDS.extension) }}
     </p>
   </div>
-  <SecrecyNote :community="community" :poll="poll" stage="before" />
 </template>

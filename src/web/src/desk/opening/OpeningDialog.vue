@@ -7,7 +7,6 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import SecrecyNote from '../parts/SecrecyNote.vue';
 import StepChecks from '../timeline/StepChecks.vue';
 import WarningsTick from '../timeline/WarningsTick.vue';
 import { listLockWarnings, lockSetup, proposeExtension } from './locks.ts';
@@ -36,8 +35,6 @@ const describeExtension = (days: number, until: string): Bilingual =>
 const stepWarnings = computed(() => (timeline.value ? listLockWarnings(timeline.value.preparation) : []));
 const areWarningsAccepted = ref(false);
 
-const isSecrecyNoteReady = ref(false);
-
 async function prepare(key: Form['key']): Promise<void> {
   if (!timeline.value) return;
 
@@ -50,14 +47,13 @@ async function prepare(key: Form['key']): Promise<void> {
   <FormDialog
     :heading="t(STEPS.opening.name)"
     :button="t(STEPS.opening.act)"
-    :disabled="!timeline.value || !isSecrecyNoteReady || !areWarningsAccepted"
+    :disabled="!timeline.value || !areWarningsAccepted"
     :submit="prepare"
     @close="$emit('close')"
   >
     <StepChecks v-if="timeline.value" :warnings="stepWarnings" :against="stepWarnings" />
     <h3>{{ t(TEXTS.publishes) }}</h3>
     <p>{{ t((poll.paper_only ? PAPER_ONLY : TEXTS).openingPublish) }}</p>
-    <SecrecyNote :community="community" :poll="poll.id" stage="before" @ready="isSecrecyNoteReady = true" />
     <h3>{{ t(TEXTS.fixes) }}</h3>
     <p class="panel warn">{{ t((poll.paper_only ? PAPER_ONLY : TEXTS).openingFix) }}</p>
     <AskedPart v-slot="{ value: { ends } }" :asked="timeline">

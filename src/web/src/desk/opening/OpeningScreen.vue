@@ -10,7 +10,6 @@ import { serviceNow } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
-import SecrecyNote from '../parts/SecrecyNote.vue';
 import { readAppointedStaff } from '../people/staff.ts';
 import { tell } from '../told.ts';
 import { COLON } from '../words.ts';
@@ -219,7 +218,6 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
         </template>
       </li>
     </ol>
-    <SecrecyNote v-if="isChair && isBeforeVoting && value.opening" :community="community" :poll="poll" stage="before" />
     <p v-if="needsTellers && !hasLapsed && ['announced', 'open'].includes(value.poll.state)" class="panel warn">
       {{ t(TEXTS.fewTellers) }}
       <RouterLink :to="linkTo('staff', community, poll)">{{ t(TEXTS.toTellers) }}</RouterLink>

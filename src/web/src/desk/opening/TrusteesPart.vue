@@ -13,6 +13,7 @@ import { saveBytes } from '../../base/save.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { BOARD_FORMAT, boardOf, fileOf, findPendingRound, type Colleague } from '../../trustee/board.ts';
 import { STANDINGS } from '../../trustee/standings.ts';
+import { saveFullRecord } from '../exact-figures.ts';
 import { linkTo } from '../link.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import { useRepeat } from '../repeat.ts';
@@ -204,7 +205,9 @@ const saveRoundLabel = computed(() =>
       <p>{{ t(TEXTS.byFilesHow) }} <template v-if="completedRound > 0 && !count">{{ t(TEXTS.lastRound) }}</template></p>
       <OfflinePage name="yepiao-trustee.html" />
       <p v-if="count">
-        <a :href="`/api/v1/public/polls/${poll}/record`" download="record.zip">{{ t(TEXTS.sendRecord) }}</a>
+        <button type="button" class="quiet" :disabled="sending" @click="send(() => saveFullRecord(community, poll))">
+          {{ t(TEXTS.sendRecord) }}
+        </button>
       </p>
       <ul class="lines trustees files">
         <li v-for="trustee in rows" :key="trustee.place">

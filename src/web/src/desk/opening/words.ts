@@ -197,8 +197,8 @@ export const TEXTS = {
   ),
   saveBoard: bilingual('存下给他的文件', 'Save the file for them'),
   sendRecord: bilingual(
-    '下载选举档案（文件名是 record.zip，不用解压），一并发给保管人',
-    'Download record.zip and send it too, without unzipping it',
+    '下载完整档案（文件名是 full-record.zip，不用解压），只发给保管人',
+    'Download full-record.zip and send it only to the trustee, without unzipping it',
   ),
   hide: bilingual('收起', 'Hide'),
   copy: bilingual('复制，发给他', 'Copy the message'),

@@ -4,7 +4,7 @@ import { ref, shallowRef } from 'vue';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TickField from '../../base/parts/TickField.vue';
-import { useQuery, type Schema } from '../../base/query.ts';
+import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, download, read } from '../client.ts';
@@ -30,13 +30,6 @@ const sheet = shallowRef<string>();
 /** The digest of the upload that the user reviewed. Only that upload can be sealed. */
 const reviewedDigest = ref<string>();
 const sealsWithoutPhotos = ref(false);
-
-const revealsChoices = useQuery(async () => {
-  if (!papers.recount || papers.sealed_at) return false;
-
-  const totals = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/totals', { params }));
-  return totals.difference_shows_choices;
-});
 
 const sendChange = (request: () => Promise<unknown>): Promise<void> => send(() => request().then(() => emit('done')));
 
@@ -85,10 +78,12 @@ const seal = (scan: string): Promise<void> =>
     <RouterLink v-if="papers.sealed_at" class="button main" :to="linkTo('result', community, poll)">
       {{ t(TEXTS.toResult) }}
     </RouterLink>
-    <button type="button" class="button" :disabled="sending" @click="print">{{ t(TEXTS.printSheet) }}</button>
-    <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="downloadScan">
+    <template v-if="papers.may_see_totals">
+      <button type="button" class="button" :disabled="sending" @click="print">{{ t(TEXTS.printSheet) }}</button>
+      <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="downloadScan">
       {{ t(TEXTS.lookAtScan) }}
     </button>
+    </template>
   </p>
   <template v-else>
     <ol class="card sealing">
@@ -111,7 +106,6 @@ const seal = (scan: string): Promise<void> =>
       </li>
       <li>
         <p>{{ t(papers.recount ? TEXTS.sealRecountHow : TEXTS.sealHow) }}</p>
-        <p v-if="revealsChoices.value || revealsChoices.problem" class="panel warn">{{ t(TEXTS.recountReveals) }}</p>
         <div v-if="needsPhotos && papers.scan" class="panel warn">
           <p>{{ t(TEXTS.photosFirst) }}</p>
           <TickField v-model="sealsWithoutPhotos">{{ t(TEXTS.withoutPhotos) }}</TickField>

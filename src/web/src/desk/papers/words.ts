@@ -236,10 +236,6 @@ export const TEXTS = {
     '没有上传的那一位，先点“看上传的计票单”，再封存。封存以后，新结果马上取代原来的，不能再重数。',
     'The other counter views the uploaded sheet, and can then seal it. The new result then replaces the old one, and cannot be recounted again.',
   ),
-  recountReveals: bilingual(
-    '前后两次的票数都会公开，两相比较，可能推算出个别住户的选择。请不要去推算、议论。',
-    'Both counts will be public, and comparing them may reveal how some households voted. Do not try to work this out.',
-  ),
   setAside: orIfSigned(
     bilingual(
       '拆信封以前，请先挑出这些编号的，不要拆，算作“作废”。这几户计的是补发的票：',

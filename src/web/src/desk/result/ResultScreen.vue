@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows the progress of the count, and then the result with its printouts, record and next step. */
-import { Download, RefreshCw } from 'lucide';
+import { Download, LockKeyhole, RefreshCw } from 'lucide';
 import { computed } from 'vue';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -14,10 +14,10 @@ import { tiedElection } from '../../public/result/lot.ts';
 import ResultView from '../../public/result/ResultView.vue';
 import { tagOf } from '../../public/result/verdict.ts';
 import { api, download, read } from '../client.ts';
+import { maySeeExactFigures, saveFullRecord } from '../exact-figures.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
-import SecrecyNote from '../parts/SecrecyNote.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { mayOpen } from '../timeline/access.ts';
 import { writePollPost } from '../timeline/post.ts';
@@ -28,13 +28,15 @@ import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import CountTrustees from './CountTrustees.vue';
-import { readResult } from './result.ts';
+import { readExactResult, readResult } from './result.ts';
+import './result.css';
 import RoundLink from './RoundLink.vue';
 import RunOffPart from './RunOffPart.vue';
 import TiePart from './TiePart.vue';
 import { TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
+const context = usePlace();
 const resultQuery = useQuery(async () => {
   const progress = await readProgress(community, poll);
   const { state } = progress.timeline;
@@ -42,10 +44,11 @@ const resultQuery = useQuery(async () => {
     state === 'closed'
       ? await read(api.GET('/api/v1/public/polls/{poll}/count', { params: { path: { poll } } }))
       : undefined;
-  return { progress, count, counted: isCounted(state) ? await readResult(poll) : undefined };
+  const counted = isCounted(state) ? await readResult(poll) : undefined;
+  const wantsExact = counted?.result.edition === 'public' && maySeeExactFigures(context.community.value);
+  return { progress, count, counted, exact: wantsExact ? await readExactResult(community, poll) : undefined };
 });
 
-const context = usePlace();
 const roles = computed(() => rolesIn(context.community.value));
 const tiedItem = computed(() => resultQuery.value?.counted && tiedElection(resultQuery.value.counted.result));
 
@@ -79,6 +82,11 @@ const saveRecord = (): Promise<void> =>
     saveBytes(await download(recordPath), 'record.zip');
     tell(TEXTS.recordIs);
   });
+const downloadFullRecord = (): Promise<void> =>
+  send(async () => {
+    await saveFullRecord(community, poll);
+    tell(TEXTS.fullRecordIs);
+  });
 </script>
 
 <template>
@@ -93,10 +101,16 @@ const saveRecord = (): Promise<void> =>
     <p v-if="resultQuery.problem?.status === 403">
       <a class="button" :href="`/p/${poll}#/result`">{{ t(TEXTS.publicResult) }}</a>
     </p>
-    <AskedPart v-else v-slot="{ value: { progress, count, counted } }" :asked="resultQuery">
+    <AskedPart v-else v-slot="{ value: { progress, count, counted, exact } }" :asked="resultQuery">
       <template v-if="counted">
         <PageActions>
-          <SheetButton :community="community" :poll="poll" sheet="summary" :name="t(TEXTS.sheet)" />
+          <SheetButton
+            v-if="exact || counted.result.edition === 'full'"
+            :community="community"
+            :poll="poll"
+            sheet="summary"
+            :name="t(TEXTS.sheet)"
+          />
           <SheetButton
             v-if="progress.timeline.state !== 'counted'"
             :community="community"
@@ -125,11 +139,19 @@ const saveRecord = (): Promise<void> =>
         <FormProblem :problem="problem" />
         <ResultView
           :key="counted.result.certificate_digest"
-          :result="counted.result"
+          :result="exact?.result ?? counted.result"
+          :exact-certificate="exact?.certificate"
           :poll="progress.poll"
           :lot="counted.lot"
         >
           <template #urgent>
+            <p v-if="exact" class="not-for-posting small">
+              <span class="tag"><AppIcon :icon="LockKeyhole" />{{ t(TEXTS.notForPosting) }}</span>
+              <span class="grow soft">{{ t(TEXTS.exactOnlyHere) }}</span>
+              <button type="button" class="quiet" :disabled="sending" @click="downloadFullRecord">
+                {{ t(TEXTS.fullRecord) }}
+              </button>
+            </p>
             <RoundLink :poll="progress.poll" />
             <p v-if="counted.result.annulled.length > 0 && progress.timeline.can_repeat && roles.includes('chair')">
               <RouterLink class="button main" :to="linkTo('', community, poll)">{{ t(TEXTS.toRepeat) }}</RouterLink>
@@ -146,13 +168,6 @@ const saveRecord = (): Promise<void> =>
             />
           </template>
         </ResultView>
-        <SecrecyNote
-          v-if="!hasEnded(progress.timeline.state)"
-          :community="community"
-          :poll="poll"
-          :is-paper-only="progress.poll.paper_only === true"
-          stage="counted"
-        />
       </template>
       <p v-else-if="count?.stage === 'paper'" class="empty">
         {{ t(TEXTS.papers) }}

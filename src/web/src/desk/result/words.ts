@@ -21,6 +21,16 @@ export const TEXTS = {
     '选举档案正在下载，文件名是 record.zip。里面是全部加密的选票和计票的证明，凭它可以重新核对结果。请原样保存，不用解压。',
     'Downloading record.zip. It contains all the encrypted ballots and the proofs needed to verify the result. Keep it without unzipping it.',
   ),
+  notForPosting: bilingual('不得张贴', 'Not for posting'),
+  exactOnlyHere: bilingual(
+    '这一页的精确面积不公开，请不要截图转发。对外请用结果海报或公开页。',
+    'These exact areas are not public, so do not share screenshots. Use the poster or the public page.',
+  ),
+  fullRecord: bilingual('下载完整档案（不得公开）', 'Download the full record (confidential)'),
+  fullRecordIs: bilingual(
+    '完整档案正在下载，文件名是 full-record.zip。凭它可以核对面积，也可能推算出个别住户的选择，请只交给街道、审计人或钥匙保管人。',
+    'Downloading full-record.zip. It proves the areas, but can also reveal a household’s choice. Give it only to the subdistrict office, an auditor or a trustee.',
+  ),
   publicResult: bilingual('到公开页看结果', 'See the result on the public page'),
   toRepeat: bilingual('去重新表决', 'Hold a new poll'),
   next: bilingual('看下一步', 'See the next step'),

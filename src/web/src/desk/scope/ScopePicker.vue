@@ -37,10 +37,8 @@ const {
   words?: Partial<typeof DEFAULT_WORDS>;
   /** Preselects a partial scope, so that choosing the whole community is deliberate. */
   beginsWithPart?: boolean;
-  /** Hides the secrecy warning, for consultations that are not secret anyway. */
-  isNamed?: boolean;
 }>();
-defineSlots<{ /** Shown below the secrecy warning for small scopes. */ few?(): unknown }>();
+defineSlots<{ /** Shown below the scope's totals. */ advice?(props: { voters: number }): unknown }>();
 
 const TEXTS = { ...DEFAULT_WORDS, ...words };
 const scope = defineModel<readonly Part[]>({ required: true });
@@ -131,10 +129,7 @@ watchPostEffect(() =>
       <div role="status">
         <p v-if="scope.length > 0"><strong>{{ t(TEXTS.named(scope)) }}</strong> {{ t(TEXTS.weight(totals)) }}</p>
         <p v-else-if="buildings.length > 0">{{ t(TEXTS.none) }}</p>
-        <div v-if="!isNamed && totals.people > 0 && totals.people < value.few_voters" class="panel warn">
-          <p>{{ t(TEXTS.few(value.few_voters)) }}</p>
-          <slot name="few" />
-        </div>
+        <slot name="advice" :voters="totals.people" />
         <p v-if="needsWholeCommunity" class="panel bad">{{ t(TEXTS.wholeOnly) }}</p>
       </div>
     </AskedPart>

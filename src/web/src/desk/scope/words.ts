@@ -41,11 +41,6 @@ export const TEXTS = {
   ),
   narrow: (named: readonly Part[]): Bilingual =>
     bilingual(`改为只由${extentSaid(named).zh}表决`, `Let only ${extentSaid(named).en} decide`),
-  few: (limit: number): Bilingual =>
-    bilingual(
-      `范围内不到 ${limit} 位业主：从公布的面积合计，可能推算出谁投了什么。请事先告诉业主，不要承诺保密。`,
-      `With fewer than ${limit} owners, the published area totals may reveal how people voted. Tell the owners beforehand, and do not promise secrecy.`,
-    ),
   onlyStair: (stair: Bilingual): Bilingual => bilingual(`整栋只有${stair.zh}`, `its only stairwell is ${stair.en}`),
   weight: (own: { people: number; area: number }): Bilingual =>
     bilingual(`${people(own.people).zh} · ${area(own.area).zh}`, `${people(own.people).en} · ${area(own.area).en}`),

@@ -20,7 +20,6 @@ import { countPlaceholders } from '../notices/known.ts';
 import LockChoice from '../opening/LockChoice.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
-import SecrecyNote from '../parts/SecrecyNote.vue';
 import TimeField from '../parts/TimeField.vue';
 import { readResult } from '../result/result.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
@@ -181,8 +180,6 @@ const shouldChangeMethod = computed(
 );
 
 const areWarningsAccepted = ref(false);
-const isNoteShown = ref(false);
-const awaitsNote = computed(() => next.action === 'publish_result' && !isNoteShown.value);
 const lastDayToPost = computed(() =>
   next.action === 'announce'
     ? currentPreview.value?.plan.find(({ state }) => state === 'announced')?.post_by
@@ -221,14 +218,6 @@ const submit = (): Promise<void> =>
             :shortened="shortenedPeriods.map(namePeriod)"
             :hides-all-clear="isAboutResult"
             :is-refused="problem !== undefined"
-          />
-          <SecrecyNote
-            v-if="next.action === 'publish_result'"
-            :community="community"
-            :poll="poll"
-            stage="counted"
-            :is-paper-only="isPaperOnly"
-            @ready="isNoteShown = true"
           />
           <template v-if="next.action === 'announce'">
             <div class="voting-times">
@@ -271,8 +260,6 @@ const submit = (): Promise<void> =>
           </p>
           <LockChoice
             v-if="next.action === 'announce'"
-            :community="community"
-            :poll="poll"
             :is-paper-only="isPaperOnly"
             @chosen="credentialReason = $event"
           />
@@ -316,7 +303,7 @@ const submit = (): Promise<void> =>
           type="submit"
           class="button"
           :class="{ main: !shouldChangeMethod }"
-          :disabled="sending || isStale || preview.waiting || counted.waiting || awaitsNote || !areWarningsAccepted"
+          :disabled="sending || isStale || preview.waiting || counted.waiting || !areWarningsAccepted"
         >
           {{ t(words.name) }}
         </button>

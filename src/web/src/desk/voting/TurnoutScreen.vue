@@ -13,13 +13,13 @@ import { useQuery } from '../../base/query.ts';
 import { hasSms, serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import ShareBars from '../../public/parts/ShareBars.vue';
+import { listSides } from '../../public/turnout/quorum.ts';
 import { deadline, moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
-import SecrecyNote from '../parts/SecrecyNote.vue';
 import { closeOf, dayAt, dayFrom, lastDayBefore } from '../timeline/dates.ts';
 import { writePollPost } from '../timeline/post.ts';
 import { readProgress } from '../timeline/progress.ts';
@@ -149,7 +149,7 @@ async function refresh(): Promise<void> {
             <span v-if="value.estimate" class="tag">{{ t(ESTIMATE.label) }}</span>
             <p v-if="value.closes" class="end">{{ t(endsAt(deadline(value.closes))) }}</p>
           </header>
-          <ShareBars :turnout="value.turnout" :certainty="findCertainty(value)" />
+          <ShareBars :sides="listSides(value.turnout, findCertainty(value))" />
           <EstimateNote v-if="value.estimate" :community="community" :poll="poll" :estimate="value.estimate" />
         </section>
         <StairMap :stairs="value.stairs" :first="value.ranked.slice(0, value.enough)" />
@@ -164,14 +164,6 @@ async function refresh(): Promise<void> {
           </template>
         </FirstStairs>
       </div>
-      <SecrecyNote
-        v-if="isOpen && !seesOnlyOwnBuildings && !isUnknown(value)"
-        :key="value.turnout.took_part.people"
-        :community="community"
-        :poll="poll"
-        :is-paper-only="value.progress.poll.paper_only === true"
-        stage="voting"
-      />
       <FoldPart
         v-if="!isUnknown(value)"
         :icon="Table2"

@@ -29,14 +29,14 @@ const hasPackage = (): boolean => poll.items.every((item) => item.type !== 'comm
 
 /** What an owner may want to keep. */
 const kept = (): readonly Offered[] => [
-  ...(hasRecord() ? [file('record.zip', '选举档案：证明结果的全部文件', 'The record: every file that proves the result', 'record')] : []),
+  ...(hasRecord() ? [file('record.zip', '选举档案：核对结果用的文件', 'The record: the files for verifying the result', 'record')] : []),
   ...(reached(poll, 'published') ? [file('certificate.jws', '签名的结果证书', 'The signed certificate of the result')] : []),
 ];
 
 /** What only programs read. */
 const technical = (): readonly Offered[] => [
   ...(hasRecord()
-    ? [file('people.bel', '按人数的选票档案', 'Ballot archive by number of owners (belenios-tool format)'), file('area.bel', '按面积的选票档案', 'Ballot archive by area')]
+    ? [file('people.bel', '按人数的选票档案', 'Ballot archive by number of owners (belenios-tool format)')]
     : []),
   ...(hasPackage() ? [file('package.json', '公告的表决内容', 'The announced agenda')] : []),
   file('rules.toml', '表决规则原文', 'Voting rules'),
@@ -45,12 +45,7 @@ const technical = (): readonly Offered[] => [
         file('opening.json', '投票开始时锁定的内容', 'The data frozen when voting opened', 'opening/opening.json'),
         file('election.json', '选票的格式和加密公钥', 'Ballot format and public key', 'opening/election.json'),
         file('trustees.json', '钥匙保管人的公钥', 'Trustees’ public keys', 'opening/trustees.json'),
-        ...(isPublic()
-          ? [
-              file('people.json', '每张选票算 1 人', 'Ballot weights by number of owners', 'opening/people.json'),
-              file('area.json', '每张选票算多少面积', 'Ballot weights by area', 'opening/area.json'),
-            ]
-          : []),
+        ...(isPublic() ? [file('people.json', '每张选票算 1 人', 'Ballot weights by number of owners', 'opening/people.json')] : []),
         file('checkpoint.txt', '公开记录现在的防改码', 'The current checkpoint', 'log/checkpoint'),
       ]
     : []),

@@ -3,8 +3,8 @@
 import { said, type Said } from '../../audit/said.ts';
 import { json } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
-import { query, type Page, type RowOf, type Schema } from '../../base/asked.ts';
-import { area, day, people } from '../../base/figures.ts';
+import { query, type Page, type RowOf } from '../../base/asked.ts';
+import { day, people } from '../../base/figures.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { linkTo } from '../place.ts';
 import { now, path, type Poll } from '../poll.ts';
@@ -17,9 +17,9 @@ type Row = RowOf<'/api/v1/public/polls/{poll}/objections'>;
 const page = (cursor: string | undefined): Promise<Page<Row>> => json(path(`objections${query({ cursor })}`));
 const COLON = said('：', ': ');
 
-function describeDisputed(disputed: Schema<'Weights'>): Said {
-  const [owners, size] = [people(disputed.people), area(disputed.area_centi_m2)];
-  return said(`这条异议最多影响 ${owners.zh}（${size.zh}）的票。`, `This objection can affect the votes of ${owners.en} (${size.en}) at most.`);
+function describeDisputed(voters: number): Said {
+  const owners = people(voters);
+  return said(`这条异议最多影响 ${owners.zh}的票。`, `This objection can affect the votes of ${owners.en} at most.`);
 }
 </script>
 
@@ -43,7 +43,7 @@ function describeDisputed(disputed: Schema<'Weights'>): Said {
               <p><span class="soft">{{ say(W.summary) }}{{ say(COLON) }}</span><span lang="zh-CN">{{ row.answer.summary }}</span></p>
               <p><span class="soft">{{ say(W.answer) }}{{ say(COLON) }}</span><span class="text" lang="zh-CN">{{ row.answer.text }}</span> <span class="soft small keep">{{ say(day(row.answer.at)) }}</span></p>
               <p v-if="row.about === 'result' && row.answer.decision !== 'rejected'"><a :href="linkTo('result')">{{ say(W.toResult) }}</a></p>
-              <p v-if="row.answer.disputed && (row.answer.disputed.people > 0 || row.answer.disputed.area_centi_m2 > 0)">{{ say(describeDisputed(row.answer.disputed)) }}</p>
+              <p v-if="row.answer.disputed?.people">{{ say(describeDisputed(row.answer.disputed.people)) }}</p>
             </template>
           </li>
         </ul>

@@ -7,7 +7,7 @@ import { ask, type Schema } from '../../base/asked.ts';
 import { area, people, room } from '../../base/figures.ts';
 import { linkToObjection } from '../objections/flat.ts';
 import { linkTo } from '../place.ts';
-import { address, path, poll } from '../poll.ts';
+import { address, path } from '../poll.ts';
 import type { Result } from '../result/shape.ts';
 import VoterList from '../roll/VoterList.vue';
 import { W } from './words.ts';
@@ -21,7 +21,7 @@ function agrees(listed: Schema<'Participants'>['took_part']): boolean | undefine
 </script>
 
 <template>
-  <VoterList name="participants" :words="poll?.ballot === 'signed' ? { ...W, intro: W.signedIntro } : W" objection="ballot">
+  <VoterList name="participants" :words="W" objection="ballot">
     <template #over><a class="button" :href="linkTo('check')">{{ say(W.check) }}</a></template>
     <template #found="{ voters, flat }">
       <a class="button" :href="linkToObjection('ballot', 'other', flat)">{{ say(W.neighbour) }}</a>

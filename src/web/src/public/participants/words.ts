@@ -3,10 +3,6 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
   intro: said(
-    '名单按房号列出谁参加了表决，不写怎么选的；但对照按面积公布的合计，可能推算出个别住户的选择。没投过票却在名单上，请马上提出。',
-    'This list shows which flats voted, but not what they chose. Combined with the totals by area, it may reveal some choices. If you are listed but did not vote, report it now.',
-  ),
-  signedIntro: said(
     '名单按房号列出谁参加了表决，不写怎么选的。没投过票却在名单上，请马上提出。',
     'This list shows which flats voted, but not what they chose. If you are listed but did not vote, report it now.',
   ),

@@ -1,15 +1,12 @@
 <script setup lang="ts">
 /** Participation by people and by area, each against its two thirds. All that the bars show stands beside them in words. */
-import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
-import { listSides, type Certainty } from '../turnout/quorum.ts';
+import type { Side } from '../turnout/quorum.ts';
 import '../turnout/turnout.css';
 
-const { turnout, certainty = 'exact', brief = false } = defineProps<{ turnout: Schema<'Turnout'>; certainty?: Certainty; /** Without the figures below the bars. */ brief?: boolean }>();
-const sides = computed(() => listSides(turnout, certainty));
+const { brief = false } = defineProps<{ sides: readonly Side[]; /** Without the figures below the bars. */ brief?: boolean }>();
 const needs = (least: Said): Said => said(`需要 ${least.zh}`, `Quorum: ${least.en}`);
 </script>
 

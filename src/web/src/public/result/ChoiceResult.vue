@@ -2,24 +2,22 @@
 /** Shows the result of a choice between offers in ballot order, with bars for people and area. */
 import { Check } from 'lucide';
 import { computed } from 'vue';
-import { area, people, shortPercent } from '../../base/figures.ts';
+import { people, shortPercent } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
-import { langOf, t, type Bilingual } from '../../i18n/index.ts';
+import { langOf, t } from '../../i18n/index.ts';
+import AreaVotes from './AreaVotes.vue';
 import { describeChoice, describeOtherReading, findRequiredVotes, listAnswers } from './choice.ts';
 import OutcomeTag from './OutcomeTag.vue';
+import RangeLegend from './RangeLegend.vue';
 import type { Choice } from './shape.ts';
 import { outcomeOf } from './verdict.ts';
 import { W as TEXTS } from './words.ts';
 
-const { item } = defineProps<{ item: Choice; number: number; isPartial: boolean }>();
+const { item } = defineProps<{ item: Choice; number: number; isPartial: boolean; pollArea: number; isPublic: boolean }>();
 const whole = computed(() => item.readings.by_rule.took_part);
 const needed = computed(() => findRequiredVotes(item));
 const unanswered = computed(() => whole.value.people - item.turnout.both.valid.people);
-const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Bilingual }[] = [
-  { side: 'people', words: people },
-  { side: 'area', words: area },
-];
 </script>
 
 <template>
@@ -38,23 +36,24 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Bilin
     </p>
     <ul class="ranking">
       <li
-        v-for="(row, index) in listAnswers(item)"
+        v-for="(row, index) in listAnswers(item, pollArea)"
         :key="index"
         :class="{ cut: index === item.readings.by_rule.approvals.length }"
       >
         <component :is="row.isChosen ? 'b' : 'span'" :lang="langOf(row.name)">{{ t(row.name) }}</component>
-        <div v-for="{ side, words } in SIDES" :key="side" class="votes" :class="{ 'by-area': side === 'area' }">
+        <div class="votes">
           <ShareMeter
-            :part="row.votes[side]"
-            :whole="whole[side]"
-            :needed="row.mark && whole[side] * row.mark"
+            :part="row.votes.people"
+            :whole="whole.people"
+            :needed="row.area.mark && whole.people * row.area.mark"
             :pale="!row.isChosen"
           />
           <span>
-            {{ t(words(row.votes[side])) }}<br />
-            <span class="soft">{{ shortPercent(row.votes[side], whole[side]) }}</span>
+            {{ t(people(row.votes.people)) }}<br />
+            <span class="soft">{{ shortPercent(row.votes.people, whole.people) }}</span>
           </span>
         </div>
+        <AreaVotes :vote="row.area" :pale="!row.isChosen" shows-share />
         <div class="standing">
           <span
             v-if="row.standing && !isPartial"
@@ -65,6 +64,7 @@ const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Bilin
         </div>
       </li>
     </ul>
+    <RangeLegend v-if="isPublic" />
     <p class="soft small">
       <template v-if="unanswered > 0">{{ t(TEXTS.unanswered) }} {{ t(people(unanswered)) }} · </template>{{ t(describeOtherReading(item)) }}
     </p>

@@ -3,22 +3,26 @@
 import { Check } from 'lucide';
 import { computed, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
-import { area, people } from '../../base/figures.ts';
+import { people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
 import { findStrikeCause } from '../../base/struck.ts';
+import { measureArea } from './area.ts';
+import AreaVotes from './AreaVotes.vue';
 import { overHalf } from './majority.ts';
 import OutcomeTag from './OutcomeTag.vue';
-import { hasSeat, rankCandidates, type Ranked, type Standing } from './ranking.ts';
+import RangeLegend from './RangeLegend.vue';
+import { findAreaInfluence, hasSeat, rankCandidates, type Ranked, type Standing } from './ranking.ts';
 import type { Committee, ResultPoll } from './shape.ts';
 import { outcomeOf } from './verdict.ts';
 import { areaNeeded, otherCandidates, peopleNeeded, seatsOf, STANDINGS, W } from './words.ts';
 
-const { item, number, poll, lot, isPartial } = defineProps<{ item: Committee; number: number; poll: ResultPoll; lot: Schema<'TieLot'> | null; isOnHold: boolean; isPartial: boolean }>();
+const { item, number, poll, lot, isPartial } = defineProps<{ item: Committee; number: number; poll: ResultPoll; lot: Schema<'TieLot'> | null; isOnHold: boolean; isPartial: boolean; pollArea: number; isPublic: boolean }>();
 const outcome = computed(() => ({ ...outcomeOf(item, lot), isPartial }));
 const whole = computed(() => item.readings.by_rule.took_part);
 const ranked = computed(() => rankCandidates(item, poll.struck.map(({ candidate }) => candidate), lot));
+const areaInfluence = computed(() => findAreaInfluence(ranked.value));
 const seated = computed(() => ranked.value.filter(hasSeat).length);
 
 const TAGS: Partial<Record<Standing, string>> = { elected: 'tag solid', drawn: 'tag solid', alternate: 'tag good', tied: 'tag warn', tiedAlternate: 'tag warn', struck: 'small' };
@@ -46,7 +50,7 @@ function photoOf(position: number): string | undefined {
     <p class="ranking-head soft small">
       <span>{{ say(W.rank) }}</span>
       <span>{{ say(peopleNeeded(overHalf(whole.people))) }}</span>
-      <span>{{ say(areaNeeded(overHalf(whole.area) - 1)) }}</span>
+      <span>{{ say(areaNeeded(whole.area)) }}</span>
       <span class="standing">{{ say(W.outcome) }}</span>
     </p>
     <ol class="ranking">
@@ -61,10 +65,7 @@ function photoOf(position: number): string | undefined {
           <ShareMeter :part="row.votes.people" :whole="whole.people" :needed="whole.people / 2" :pale="!hasSeat(row)" />
           <span>{{ say(people(row.votes.people)) }}</span>
         </div>
-        <div class="votes by-area">
-          <ShareMeter :part="row.votes.area" :whole="whole.area" :needed="whole.area / 2" :pale="!hasSeat(row)" />
-          <span>{{ say(area(row.votes.area)) }}</span>
-        </div>
+        <AreaVotes :vote="measureArea(item, row.position, pollArea)" :pale="!hasSeat(row)" />
         <div class="standing">
           <span v-if="isOnHold && hasSeat(row)" class="tag warn">{{ say(W.provisional) }}</span>
           <span v-else :class="TAGS[row.standing] ?? 'soft small'"><AppIcon v-if="row.standing === 'elected'" :icon="Check" />{{ say(findStrikeCause(poll.struck, row.position) ?? STANDINGS[row.standing]) }}</span>
@@ -72,5 +73,9 @@ function photoOf(position: number): string | undefined {
       </li>
     </ol>
     <button v-if="rest > 0" type="button" class="quiet show-rest" :aria-expanded="showsAll" @click="showsAll = !showsAll">{{ say(showsAll ? W.fewer : otherCandidates(rest)) }}</button>
+    <template v-if="isPublic">
+      <p v-if="areaInfluence" class="soft small">{{ say(W[areaInfluence]) }}</p>
+      <RangeLegend />
+    </template>
   </section>
 </template>

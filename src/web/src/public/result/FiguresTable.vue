@@ -9,7 +9,24 @@ import type { Decided } from './shape.ts';
 import { answerName, W as TEXTS } from './words.ts';
 
 const { item, struck } = defineProps<{ item: Decided; struck: readonly Struck[] }>();
-const HEADINGS = [TEXTS.people, TEXTS.peopleShare, TEXTS.area, TEXTS.areaShare];
+type Tally = Decided['options'][number]['both'];
+
+const hasAreas = computed(() => item.options.every(({ both }) => both.area !== undefined));
+const headings = computed(() => [
+  TEXTS.people,
+  TEXTS.peopleShare,
+  TEXTS.area,
+  ...(hasAreas.value ? [TEXTS.areaShare] : []),
+]);
+
+function describeArea({ area: exact, area_range: range }: Tally): string {
+  if (exact !== undefined) return t(area(exact));
+  if (!range) return '–';
+
+  // Whole square metres keep the table narrow. Rounding outwards keeps the range true.
+  const figures = `${count(Math.floor(range.least / 100))}–${count(Math.ceil(range.most / 100))}`;
+  return t(bilingual(`${figures} ㎡`, `${figures} m²`));
+}
 
 function labelCandidate({ name, position }: Ranked): Bilingual {
   const cause = findStrikeCause(struck, position);
@@ -39,7 +56,7 @@ const rows = computed(() => {
       <thead>
         <tr>
           <td />
-          <th v-for="name in HEADINGS" :key="name.en" scope="col">{{ t(name) }}</th>
+          <th v-for="name in headings" :key="name.en" scope="col">{{ t(name) }}</th>
         </tr>
       </thead>
       <tbody>
@@ -47,8 +64,8 @@ const rows = computed(() => {
           <th scope="row" :lang="langOf(name)">{{ t(name) }}</th>
           <td>{{ count(votes.people) }}</td>
           <td>{{ whole && percent(votes.people, whole.people) }}</td>
-          <td>{{ t(area(votes.area)) }}</td>
-          <td>{{ whole && percent(votes.area, whole.area) }}</td>
+          <td>{{ describeArea(votes) }}</td>
+          <td v-if="hasAreas">{{ whole && percent(votes.area ?? 0, whole.area ?? 0) }}</td>
         </tr>
       </tbody>
     </table>

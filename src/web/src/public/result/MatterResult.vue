@@ -3,21 +3,25 @@
 import { computed } from 'vue';
 import { people, shortPercent } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import { measureArea } from './area.ts';
+import AreaVerdict from './AreaVerdict.vue';
 import OutcomeTag from './OutcomeTag.vue';
 import type { Matter } from './shape.ts';
 import { meaningOf, outcomeOf } from './verdict.ts';
 import { answerName, legendLabel, W } from './words.ts';
 
-const { item, isPartial } = defineProps<{ item: Matter; number: number; isPartial: boolean }>();
-const SIDES = ['people', 'area'] as const;
+const { item, isPartial, pollArea } = defineProps<{ item: Matter; number: number; isPartial: boolean; pollArea: number }>();
 const whole = computed(() => item.readings.by_rule.took_part);
 const outcome = computed(() => ({ ...outcomeOf(item), isPartial }));
 const meaning = computed(() => meaningOf(outcome.value));
 const isSpecial = computed(() => item.majority === 'special');
-const favour = computed(() => item.options.find(({ name }) => name === 'favour')?.both ?? { people: 0, area: 0 });
+const favour = computed(() => item.options.findIndex(({ name }) => name === 'favour'));
+const byArea = computed(() => measureArea(item, favour.value, pollArea));
+/** The measures that have an exact figure for every answer. */
+const sides = computed(() => (byArea.value.exact ? (['people', 'area'] as const) : (['people'] as const)));
 /** Blank and invalid ballots, where the rules count them as taking part. */
 const unanswered = computed(() => whole.value.people - item.turnout.both.valid.people);
-const width = (part: number, all: number): string => `${all > 0 ? (100 * part) / all : 0}%`;
+const width = (part = 0, all = 0): string => `${all > 0 ? (100 * part) / all : 0}%`;
 </script>
 
 <template>
@@ -27,13 +31,22 @@ const width = (part: number, all: number): string => `${all > 0 ? (100 * part) /
       <OutcomeTag :outcome="outcome" />
     </div>
     <p v-if="meaning" class="small">{{ say(meaning) }}</p>
-    <p v-for="side in SIDES" :key="side" class="answers small">
+    <p v-for="side in sides" :key="side" class="answers small">
       <span class="soft">{{ say(W[side]) }}</span>
       <span class="stack" aria-hidden="true">
         <b v-for="{ name, both } in item.options" :key="name" :class="name" :style="{ width: width(both[side], whole[side]) }" />
         <i :class="{ special: isSpecial }" />
       </span>
-      <b><span class="unseen">{{ say(W.favour) }}</span>{{ shortPercent(favour[side], whole[side]) }}</b>
+      <b><span class="unseen">{{ say(W.favour) }}</span>{{ shortPercent(item.options[favour]?.both[side] ?? 0, whole[side] ?? 0) }}</b>
+    </p>
+    <p v-if="!byArea.exact" class="answers by-area small">
+      <span class="soft">{{ say(W.area) }}</span>
+      <span class="stack" aria-hidden="true">
+        <b class="favour" :style="{ width: width(byArea.share.least, 1) }" />
+        <b class="possible" :style="{ width: width(byArea.share.most - byArea.share.least, 1) }" />
+        <i :class="{ special: isSpecial }" />
+      </span>
+      <AreaVerdict :vote="byArea" />
     </p>
     <p>
       <span v-for="{ name, both } in item.options" :key="name" class="legend"><b :class="name" />{{ say(legendLabel(answerName(name), people(both.people))) }}</span>

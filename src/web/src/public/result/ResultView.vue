@@ -21,6 +21,7 @@ import { lotHolds, tiedElection } from './lot.ts';
 import MatterResult from './MatterResult.vue';
 import OriginalResult from './OriginalResult.vue';
 import OutcomeTag from './OutcomeTag.vue';
+import RangeLegend from './RangeLegend.vue';
 import { sortRemarks } from './remarks.ts';
 import './result.css';
 import { TEXTS } from './ruling-words.ts';
@@ -29,9 +30,15 @@ import SecondTallyCard from './SecondTallyCard.vue';
 import SentenceList from './SentenceList.vue';
 import type { Result, ResultPoll } from './shape.ts';
 import VerdictCard from './VerdictCard.vue';
-import { W as RESULT_TEXTS } from './words.ts';
+import { explainHiddenAreas, W as RESULT_TEXTS } from './words.ts';
 
-const { result, poll, lot } = defineProps<{ result: Result; poll: ResultPoll; lot: Schema<'TieLot'> | null }>();
+const { result, poll, lot, exactCertificate } = defineProps<{
+  result: Result;
+  poll: ResultPoll;
+  lot: Schema<'TieLot'> | null;
+  /** The certificate behind `result`, if that has exact figures which the public does not get. */
+  exactCertificate?: Uint8Array | undefined;
+}>();
 defineSlots<{
   /** Shown below the verdict. */
   urgent?(): unknown;
@@ -59,10 +66,12 @@ const checkedLot = computed(() => {
 });
 const verdict = computed(() => summarizeResult(result, checkedLot.value));
 const isPartial = computed(() => result.partial === true);
+const isPublic = computed(() => result.edition === 'public');
+const pollArea = computed(() => result.certified.participation.took_part.area);
 const remarks = computed(() => sortRemarks(result));
 
 const signed = useQuery(() =>
-  certificateSays(poll.id, result).catch((reason: unknown) => {
+  certificateSays(poll.id, result, exactCertificate).catch((reason: unknown) => {
     if (reason instanceof Refused) throw reason;
     return false;
   }),
@@ -71,12 +80,13 @@ const CHANNELS = ['electronic', 'paper', 'assisted'] as const;
 // Certified votes are always shown, even if the poll should not have accepted their method.
 const channels = computed(() => {
   const takesPhoneVotes = !poll.paper_only && !result.partial;
-  return CHANNELS.filter((way) => takesPhoneVotes || way === 'paper' || result.certified.participation[way].people > 0);
+  const all = CHANNELS.map((way) => ({ way, votes: result.certified.participation[way] }));
+  return all.filter(({ way, votes }) => takesPhoneVotes || way === 'paper' || votes.people > 0);
 });
 </script>
 
 <template>
-  <div class="result">
+  <div class="result" :class="{ 'in-ranges': isPublic }">
     <p v-if="signed.value === false" class="panel bad" role="alert"><b>✗ {{ t(RESULT_TEXTS.unsigned) }}</b></p>
     <VerdictCard :verdict="verdict" :participation="result.certified.participation" />
     <slot name="urgent" />
@@ -96,6 +106,8 @@ const channels = computed(() => {
         :lot="checkedLot"
         :is-on-hold="isProvisional(result)"
         :is-partial="isPartial"
+        :is-public="isPublic"
+        :poll-area="pollArea"
       />
       <ChoiceResult
         v-for="{ item, number } in choices"
@@ -103,6 +115,8 @@ const channels = computed(() => {
         :item="item"
         :number="number"
         :is-partial="isPartial"
+        :is-public="isPublic"
+        :poll-area="pollArea"
       />
       <section v-if="matters.length > 0" class="card matters">
         <header>
@@ -115,9 +129,12 @@ const channels = computed(() => {
           :item="item"
           :number="number"
           :is-partial="isPartial"
+          :poll-area="pollArea"
         />
+        <RangeLegend v-if="isPublic" />
       </section>
     </div>
+    <p v-if="isPublic" class="hidden-areas soft small">{{ t(explainHiddenAreas(poll.paper_only === true)) }}</p>
     <DisclosureNote :remarks="remarks" />
     <SecondTallyCard v-if="result.second_tally" :tally="result.second_tally" />
     <section v-if="result.rulings.length > 0" class="card rulings">
@@ -150,11 +167,12 @@ const channels = computed(() => {
           <FiguresTable :item="item" :struck="poll.struck" />
         </template>
         <p class="soft small">{{ t(RESULT_TEXTS.shares) }}</p>
+        <p v-if="isPublic" class="soft small">{{ t(RESULT_TEXTS.ranges) }}</p>
         <h3>{{ t(RESULT_TEXTS.channels) }}</h3>
-        <p v-for="way in channels" :key="way">
+        <p v-for="{ way, votes } in channels" :key="way">
           {{ t(RESULT_TEXTS[way]) }}
-          {{ t(people(result.certified.participation[way].people)) }} ·
-          {{ t(area(result.certified.participation[way].area)) }}
+          {{ t(people(votes.people)) }}
+          <template v-if="votes.area !== undefined">· {{ t(area(votes.area)) }}</template>
         </p>
       </FoldPart>
       <FoldPart v-if="remarks.details.length > 0" :icon="FileText" :title="t(TEXTS.fullReport)">

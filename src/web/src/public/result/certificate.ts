@@ -8,6 +8,14 @@ import { readOpening } from '../../audit/record/opening.ts';
 import { listItemsBeforeDraw } from './current.ts';
 import type { Result } from './shape.ts';
 
+interface Signed {
+  readonly items: SignedItem[];
+  readonly annulled?: number[];
+  readonly exact?: string;
+}
+
+const readCertificate = (...jws: Parameters<typeof jwsPayload>): Signed => JSON.parse(textOf(jwsPayload(...jws)) ?? '') as Signed;
+
 /** Whether everything that is shown stands so in what was signed, which says more. */
 function standsIn(shown: unknown, signed: unknown): boolean {
   if (typeof shown !== 'object' || shown === null) return shown === signed;
@@ -28,12 +36,18 @@ function hasCertifiedWinners(result: Result): boolean {
   return standsIn(expected, listItemsBeforeDraw(result));
 }
 
-/** Throws where the certificate is not signed with the key of the opening. */
-export async function certificateSays(poll: string, result: Result): Promise<boolean> {
+/**
+ * Throws where the certificate is not signed with the key of the opening. A result with the staff's exact figures is compared with the
+ * `exact` certificate, which the public one names by its digest.
+ */
+export async function certificateSays(poll: string, result: Result, exact?: Uint8Array): Promise<boolean> {
   const path = (rest: string): string => `polls/${encodeURIComponent(poll)}/${rest}`;
   const [opening, certificate] = await Promise.all([bytes(path('opening/opening.json')), bytes(path('certificate.jws'), { fresh: true })]);
-  const payload = textOf(jwsPayload('certificate', readOpening(opening).keys.certificate, certificate)) ?? '';
-  const signed = JSON.parse(payload) as { items: SignedItem[]; annulled?: number[] };
+  const key = readOpening(opening).keys.certificate;
+  const published = readCertificate(exact || result.edition === 'public' ? 'public-certificate' : 'certificate', key, certificate);
+  if (exact && published.exact !== hex(digest(exact))) return false;
+
+  const signed = exact ? readCertificate('certificate', key, exact) : published;
   const items = signed.items.map((item, index) => itemInForce(item, signed.annulled?.includes(index) === true));
   if (!hasCertifiedWinners(result)) return false;
   return hex(digest(certificate)) === result.certificate_digest && standsIn(result.certified, { ...signed, items }) && standsIn(result.annulled, signed.annulled ?? []);

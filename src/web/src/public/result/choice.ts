@@ -1,6 +1,7 @@
 /** Describes the result of a choice between offers: the majority required, each answer's outcome and the next step. */
 import { area, count } from '../../base/figures.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import { measureArea, type AreaVote } from './area.ts';
 import { overHalf, threeQuarters } from './majority.ts';
 import type { Choice } from './shape.ts';
 import { meaningOf, outcomeOf, tagOf } from './verdict.ts';
@@ -23,14 +24,10 @@ export function findRequiredVotes({ majority, readings }: Choice): {
 } {
   const whole = readings.by_rule.took_part;
   if (majority !== 'special')
-    return {
-      rule: TEXTS.half,
-      people: peopleNeeded(overHalf(whole.people)),
-      area: areaNeeded(overHalf(whole.area) - 1),
-    };
+    return { rule: TEXTS.half, people: peopleNeeded(overHalf(whole.people)), area: areaNeeded(whole.area) };
 
   const people = count(threeQuarters(whole.people));
-  const least = area(threeQuarters(whole.area));
+  const least = whole.area === undefined ? bilingual('3/4', '3/4') : area(threeQuarters(whole.area));
   return {
     rule: TEXTS.threeQuarters,
     people: bilingual(`人数（至少 ${people} 人）`, `People (at least ${people})`),
@@ -41,39 +38,40 @@ export function findRequiredVotes({ majority, readings }: Choice): {
 export interface AnswerRow {
   readonly name: Bilingual;
   readonly votes: Choice['options'][number]['both'];
-  /** The required share of the vote. Unset for abstentions. */
-  readonly mark: number | undefined;
+  readonly area: AreaVote;
   readonly isChosen: boolean;
   readonly goesOn: boolean;
   /** The outcome label. Set only for offers. */
   readonly standing: Bilingual | undefined;
 }
 
-function getOfferStatus({ majority, readings: { by_rule: reading } }: Choice, position: number): Bilingual | undefined {
+function getOfferStatus(item: Choice, position: number, byArea: AreaVote): Bilingual | undefined {
+  const reading = item.readings.by_rule;
   const approval = reading.approvals[position];
   if (!approval || reading.verdict === 'too_few_took_part') return undefined;
   if (reading.winner === position) return TEXTS.chosen;
   if (reading.run_off.includes(position)) return TEXTS.goesOn;
 
-  const hasMajority = (side: 'people' | 'area'): boolean =>
-    majority === 'special' ? approval.standing[side] !== 'below' : approval.standing[side] === 'above';
-  if (hasMajority('people') === hasMajority('area')) return TEXTS.notChosen;
-  return hasMajority('people') ? TEXTS.littleArea : TEXTS.fewPeople;
+  const { people } = approval.standing;
+  const hasPeople = item.majority === 'special' ? people !== 'below' : people === 'above';
+  if (hasPeople === (byArea.majority === 'reached')) return TEXTS.notChosen;
+  return hasPeople ? TEXTS.littleArea : TEXTS.fewPeople;
 }
 
 /** Lists the offers, followed by "none of these" and "abstain". */
-export function listAnswers(item: Choice): AnswerRow[] {
+export function listAnswers(item: Choice, pollArea: number): AnswerRow[] {
   const { approvals, winner, run_off: runOff } = item.readings.by_rule;
-  // Rejecting all offers needs only a simple majority, even if accepting one needs three quarters.
-  const marks = [...approvals.map(() => (item.majority === 'special' ? 3 / 4 : 1 / 2)), 1 / 2];
-  return item.options.map(({ name, both }, position) => ({
-    name: position < approvals.length ? bilingual(name, name) : answerName(name),
-    votes: both,
-    mark: marks[position],
-    isChosen: winner === position,
-    goesOn: runOff.includes(position),
-    standing: getOfferStatus(item, position),
-  }));
+  return item.options.map(({ name, both }, position) => {
+    const byArea = measureArea(item, position, pollArea);
+    return {
+      name: position < approvals.length ? bilingual(name, name) : answerName(name),
+      votes: both,
+      area: byArea,
+      isChosen: winner === position,
+      goesOn: runOff.includes(position),
+      standing: getOfferStatus(item, position, byArea),
+    };
+  });
 }
 
 export function describeChoice(item: Choice): Bilingual {

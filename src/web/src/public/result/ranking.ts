@@ -20,7 +20,7 @@ export interface Ranked {
   /** The zero-based index in the published candidate list. */
   readonly position: number;
   readonly name: string;
-  readonly votes: Schema<'Votes'>;
+  readonly votes: Committee['options'][number]['both'];
   readonly standing: Standing;
   /** Tied candidates share a rank. Candidates who were struck off have none. */
   readonly rank: number | undefined;
@@ -48,9 +48,11 @@ function getCandidateStatus(
   const tie = reading.ties.find(({ candidates }) => candidates.includes(position));
   if (tie) return tie.seats > 0 ? 'tied' : 'tiedAlternate';
 
-  const { people, area } = reading.approvals[position]?.standing ?? {};
-  if (people === 'above') return area === 'above' ? 'outranked' : 'littleArea';
-  return area === 'above' ? 'fewPeople' : 'fewOfBoth';
+  const approval = reading.approvals[position];
+  const { people, area } = approval?.standing ?? {};
+  if (people === 'above') return approval?.carried ? 'outranked' : 'littleArea';
+  // The public edition does not compare the area.
+  return area === undefined || area === 'above' ? 'fewPeople' : 'fewOfBoth';
 }
 
 /** Sorts candidates in the certificate's order, then by votes. `struck` holds the positions of those struck off. */
@@ -72,15 +74,41 @@ export function rankCandidates({ options, readings }: Committee, struck: readonl
       (one, other) =>
         placeOf(one.position) - placeOf(other.position) ||
         other.votes.people - one.votes.people ||
-        other.votes.area - one.votes.area ||
+        (other.votes.area ?? 0) - (one.votes.area ?? 0) ||
         drawOrderOf(one.name) - drawOrderOf(other.name),
     );
 
   return sorted.map((candidate) => {
     if (struck.includes(candidate.position)) return { ...candidate, standing: 'struck', rank: undefined };
-    const rank =
-      1 +
-      sorted.findIndex(({ votes }) => votes.people === candidate.votes.people && votes.area === candidate.votes.area);
+
+    const { people, area } = candidate.votes;
+    // Without areas, only the certificate's order tells equal head counts apart.
+    const isLevel = ({ votes, position }: typeof candidate): boolean =>
+      votes.people === people &&
+      (area === undefined ? placeOf(position) === placeOf(candidate.position) : votes.area === area);
+    const rank = 1 + sorted.findIndex(isLevel);
     return { ...candidate, standing: getCandidateStatus(readings, candidate.position, candidate.name, lot), rank };
   });
+}
+
+const WITH_MAJORITY: readonly Standing[] = [
+  'elected',
+  'unseated',
+  'drawn',
+  'alternate',
+  'tied',
+  'tiedAlternate',
+  'outranked',
+];
+
+/** Says how area shaped the ranking, if the head counts alone do not explain it. */
+export function findAreaInfluence(ranked: readonly Ranked[]): 'equalByArea' | 'rankedWithArea' | undefined {
+  const contenders = ranked.filter(({ standing }) => WITH_MAJORITY.includes(standing));
+  const leads = contenders.flatMap(({ rank, votes }, index) => {
+    const next = contenders[index + 1];
+    return next && next.rank !== rank ? [votes.people - next.votes.people] : [];
+  });
+
+  if (leads.some((lead) => lead < 0)) return 'rankedWithArea';
+  return leads.includes(0) ? 'equalByArea' : undefined;
 }

@@ -1,6 +1,7 @@
 /** What is said about a result. */
 import { said, type Said } from '../../audit/said.ts';
 import { area, count } from '../../base/figures.ts';
+import { overHalf } from './majority.ts';
 import type { Standing } from './ranking.ts';
 
 export const W = {
@@ -11,6 +12,8 @@ export const W = {
   rank: said('名次', 'Rank'),
   outcome: said('结果', 'Outcome'),
   provisional: said('暂列当选', 'provisional'),
+  equalByArea: said('得票人数相同的，按面积排名。', 'Candidates with equal votes are ranked by area.'),
+  rankedWithArea: said('按本次规则，排名也看面积。', 'Under this poll’s rules, area also affects the ranking.'),
   fewer: said('收起', 'Show fewer'),
   matters: said('表决事项', 'Proposals'),
   otherMatters: said('其他事项', 'Proposals'),
@@ -35,6 +38,7 @@ export const W = {
   blank: said('空白票', 'blank'),
   invalid: said('无效票', 'invalid'),
   shares: said('各选项的占比，按参与表决的人数和面积计算。', 'Percentages are of those who took part.'),
+  ranges: said('面积的范围由人数算出：最少是同样多户最小的房子，最多是同样多户最大的房子。', 'Each area range follows from the head count. It runs from that many of the smallest homes to that many of the largest.'),
   channels: said('怎么投的', 'Voting methods used'),
   electronic: said('自己用手机投：', 'On their own device:'),
   paper: said('纸质选票：', 'On paper:'),
@@ -78,10 +82,23 @@ export const seatsOf = (candidates: number, seats: number): Said =>
 /** In the head of a column a line breaks before the bracket, not within it. */
 const unbroken = (words: Said): Said => ({ ...words, zh: words.zh.replace(/ /g, '\u00a0') });
 export const peopleNeeded = (least: number): Said => unbroken(said(`人数（过半要 ${count(least)} 人）`, `People (at least ${count(least)})`));
-export const areaNeeded = (half: number): Said => unbroken(said(`面积（须多于 ${area(half).zh}）`, `Area (over ${area(half).en})`));
+export const areaNeeded = (whole: number | undefined): Said => {
+  if (whole === undefined) return said('面积（须过半）', 'Area (over half)');
+  const half = area(overHalf(whole) - 1);
+  return unbroken(said(`面积（须多于 ${half.zh}）`, `Area (over ${half.en})`));
+};
 export const otherCandidates = (others: number): Said => said(`看其余 ${others} 位候选人`, `Show ${others} more`);
 export const legendLabel = (answer: Said, votes: Said): Said => said(`${answer.zh} ${votes.zh}`, `${answer.en}: ${votes.en}`);
 export const objectUntil = (end: Said): Said => said(`${end.zh} 前提出`, `until ${end.en}`);
+
+/** Why the public edition has no exact areas, and whom to ask. A paper-only poll has no trustees. */
+export function explainHiddenAreas(isPaperOnly: boolean): Said {
+  const checker = isPaperOnly ? said('街道', 'The subdistrict office') : said('街道或钥匙保管人', 'The subdistrict office or a trustee');
+  return said(
+    `为防止推算出各户的选择，不公布各选项的精确面积。有疑问的，可以请${checker.zh}核对。`,
+    `Exact areas are not published, because they could reveal a household's choice. ${checker.en} can check them for you.`,
+  );
+}
 
 /** Of the lot that decides equal votes. */
 export const TIE_LOT = {

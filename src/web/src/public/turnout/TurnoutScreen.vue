@@ -2,7 +2,7 @@
 /** Turnout, and the turnout that the law requires. */
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
-import { describePaperSecrecy, TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
+import { describeSecrecy } from '../../base/secrecy.ts';
 import type { Poll } from '../poll.ts';
 import TurnoutNow from './TurnoutNow.vue';
 
@@ -23,6 +23,6 @@ const NEVER = said('这里只显示多少人投了票，不显示选了什么。
   <section class="card">
     <p>{{ say(LAW) }}</p>
     <p>{{ say(HOW) }}</p>
-    <p v-if="poll.state === 'open'">{{ say(NEVER) }} {{ say(poll.paper_only ? describePaperSecrecy(poll) : TOTALS_MAY_SHOW) }}</p>
+    <p v-if="poll.state === 'open'">{{ say(NEVER) }} {{ say(describeSecrecy(poll)) }}</p>
   </section>
 </template>

@@ -61,7 +61,35 @@ function sideOf(
   };
 }
 
+const PEOPLE = bilingual('人数', 'People');
+const AREA = bilingual('面积', 'Area');
+
 export const listSides = ({ took_part: part, entitled }: Schema<'Turnout'>, certainty: Certainty = 'exact'): Side[] => [
-  sideOf(bilingual('人数', 'People'), people, part.people, entitled.people, certainty),
-  sideOf(bilingual('面积', 'Area'), area, part.area, entitled.area, certainty),
+  sideOf(PEOPLE, people, part.people, entitled.people, certainty),
+  sideOf(AREA, area, part.area, entitled.area, certainty),
 ];
+
+/** Describes the public turnout. A rounded area can be below two thirds although the quorum is reached. */
+export function listPublicSides(
+  turnout: Schema<'Turnout'>,
+  { coverage, area_is_rounded: isRounded, quorum_reached: hasQuorum }: Omit<Schema<'OfAll'>, 'turnout'>,
+): Side[] {
+  const certainty = coverage ? 'lower_bound' : 'exact';
+  if (!isRounded) return listSides(turnout, certainty);
+
+  const { took_part: part, entitled } = turnout;
+  const quorum = twoThirds(entitled.area);
+  const isRaised = hasQuorum === true && part.area < quorum;
+  const byArea = sideOf(AREA, area, isRaised ? quorum : part.area, entitled.area, 'lower_bound');
+
+  return [
+    sideOf(PEOPLE, people, part.people, entitled.people, certainty),
+    {
+      ...byArea,
+      name: bilingual('面积不少于', 'Area at least'),
+      // A step is a whole percentage, which cutting off digits would show as 59.9%.
+      share: isRaised ? byArea.share : `${Math.round((100 * part.area) / entitled.area)}%`,
+      figures: bilingual(`不少于 ${byArea.figures.zh}`, `At least ${byArea.figures.en}`),
+    },
+  ];
+}

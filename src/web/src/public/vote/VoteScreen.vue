@@ -7,7 +7,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
 import RequestCard from '../../base/requests/RequestCard.vue';
 import { loadSavedRequests } from '../../base/requests/tickets.ts';
-import { describePaperSecrecy, TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
+import { describeSecrecy } from '../../base/secrecy.ts';
 import { sendsNotices } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import type { Poll } from '../poll.ts';
@@ -74,6 +74,6 @@ const savedRequests = useQuery(() => loadSavedRequests(poll.id));
   </section>
   <HelperPart :poll="poll" />
   <FoldPart :title="t(TEXTS.secrecy)">
-    <p>{{ t(poll.paper_only ? describePaperSecrecy(poll) : TOTALS_MAY_SHOW) }}</p>
+    <p>{{ t(describeSecrecy(poll)) }}</p>
   </FoldPart>
 </template>

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
-import { PAPER_MAY_SHOW } from '../../base/secrecy.ts';
+import { PAPER_BALLOT } from '../../base/secrecy.ts';
 import { service } from '../../base/service.ts';
 import { bilingual } from '../../i18n/text.ts';
 import { ASIDES } from '../asides.ts';
@@ -19,7 +19,7 @@ const own = computed(() => ASIDES[aside]);
 
 <template>
   <TitleLine :key="aside">{{ say(own.title) }}</TitleLine>
-  <p v-if="aside === 'paper'">{{ say(PAPER_MAY_SHOW) }}</p>
+  <p v-if="aside === 'paper'">{{ say(PAPER_BALLOT) }}</p>
   <p v-if="service.isTour && (aside === 'paper' || aside === 'help')" class="panel"><b>{{ say(NOBODY_COMES) }}</b></p>
   <PaperRequest v-else-if="aside === 'paper'" />
   <HelperPart v-if="aside === 'paper' || aside === 'help'" :poll="state.poll" />

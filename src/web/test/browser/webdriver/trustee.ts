@@ -54,7 +54,7 @@ export class OfflineTrustee {
   async count(): Promise<string> {
     const visitor = this.#visitor;
     await this.#waitForCount('signing');
-    const record = await receiveRecord(visitor, this.#stage, 'to-sign.zip');
+    const record = visitor.receive('to-sign.zip', await this.#stage.downloadFullRecord());
 
     await openOfflinePage(visitor, this.#stage.program, 'yepiao-trustee.html');
     await visitor.upload('放进收到的文件', record);
