@@ -3,15 +3,16 @@ import { languageTag } from '../i18n/index.ts';
 import { offline, refused } from './api.ts';
 
 /** Sends a POST request if there is a body, and a GET request otherwise. */
-export async function fetchDemo(path: string, body?: unknown): Promise<Response> {
+export async function fetchDemo(path: string, body?: unknown, credentials: RequestCredentials = 'same-origin'): Promise<Response> {
   const headers = { 'Accept-Language': languageTag() };
   const post = {
     method: 'POST',
+    credentials,
     headers: { ...headers, 'Content-Type': 'application/json' },
     body: JSON.stringify(body),
   };
 
-  const response = await fetch(`/api/${path}`, body === undefined ? { headers } : post).catch(() =>
+  const response = await fetch(`/api/${path}`, body === undefined ? { headers, credentials } : post).catch(() =>
     Promise.reject(offline()),
   );
   if (!response.ok) throw await refused(response);

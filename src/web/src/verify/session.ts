@@ -4,6 +4,7 @@ import { said, type Said } from '../audit/said.ts';
 import { noteAsSent, readSavedText } from '../audit/saved.ts';
 import { readSavedBallot, type SavedBallot } from '../audit/saved-ballot.ts';
 import { shortCode } from '../base/short-code.ts';
+import locateFullRecord from '../tour/auditor.ts';
 import { pollOf, putNoteInAddress, readPollLink, takeAddress, type EvidenceAddress } from './address.ts';
 import { entriesOf } from '../audit/record/entries.ts';
 import type { EvidenceState } from './evidence/state.ts';
@@ -273,10 +274,10 @@ export function useSession(evidence?: EvidenceState) {
     if (!fetching.signal.aborted) state.problem = W.evidenceNotFetched;
   }
 
-  function download(path: string): Promise<Blob | undefined> {
+  function download(path: string, headers: HeadersInit = {}): Promise<Blob | undefined> {
     state.step = 'fetching';
     fetching = new AbortController();
-    return fetchFile(path, fetching.signal, (part) => (state.progress = { part, ballots: 0 }));
+    return fetchFile(path, fetching.signal, (part) => (state.progress = { part, ballots: 0 }), headers);
   }
 
   async function holdAgain(): Promise<void> {
@@ -312,9 +313,11 @@ export function useSession(evidence?: EvidenceState) {
     });
 
   async function fetchAndAudit(poll: string): Promise<void> {
-    const record = await download(toRecordPath(poll));
+    state.step = 'fetching';
+    const full = await locateFullRecord(poll);
+    const record = await download(full?.path ?? toRecordPath(poll), full?.headers);
     if (record) {
-      await audit(record, 'record.zip', `?poll=${poll}`);
+      await audit(record, full ? 'full-record.zip' : 'record.zip', `?poll=${poll}`);
       fetchedRecord.value = record;
       return;
     }
