@@ -38,7 +38,8 @@ async function singleFile(name) {
         // An offline page has no service, so it needs no service banner and no part of the tour.
         name: 'no-banner',
         enforce: 'pre',
-        resolveId: (source) => (/\/(?:ServiceBanner\.vue|lazy-verdict\.ts|tour\/auditor\.ts)$/.test(source) ? '\0no-banner' : null),
+        resolveId: (source) =>
+          /\/(?:ServiceBanner\.vue|lazy-verdict\.ts|tour\/auditor\.ts)$/.test(source) ? '\0no-banner' : null,
         load: (id) => (id === '\0no-banner' ? 'export default () => null;' : null),
       },
     ],

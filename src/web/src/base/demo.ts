@@ -3,7 +3,11 @@ import { languageTag } from '../i18n/index.ts';
 import { offline, refused } from './api.ts';
 
 /** Sends a POST request if there is a body, and a GET request otherwise. */
-export async function fetchDemo(path: string, body?: unknown, credentials: RequestCredentials = 'same-origin'): Promise<Response> {
+export async function fetchDemo(
+  path: string,
+  body?: unknown,
+  credentials: RequestCredentials = 'same-origin',
+): Promise<Response> {
   const headers = { 'Accept-Language': languageTag() };
   const post = {
     method: 'POST',

@@ -95,7 +95,9 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
 
   await test.step('the public page links only to files that it can download', async () => {
     await reader.visit('#/files', USUAL_PHONE, async (page) => {
-      const links = await page.locator('a[download]').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+      const links = await page
+        .locator('a[download]')
+        .evaluateAll((all) => all.map((link) => link.getAttribute('href')));
       expect(links.length).toBeGreaterThan(5);
       for (const link of links) await program.bytes(link ?? '');
     });
@@ -143,6 +145,9 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
     await inspect(page, 'member-filing');
 
     await page.getByRole('button', { name: '全部打印' }).click();
-    await page.getByRole('dialog').getByLabel(/主持人/).waitFor();
+    await page
+      .getByRole('dialog')
+      .getByLabel(/主持人/)
+      .waitFor();
   });
 });

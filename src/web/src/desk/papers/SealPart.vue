@@ -81,8 +81,8 @@ const seal = (scan: string): Promise<void> =>
     <template v-if="papers.may_see_totals">
       <button type="button" class="button" :disabled="sending" @click="print">{{ t(TEXTS.printSheet) }}</button>
       <button v-if="papers.scan" type="button" class="button" :disabled="sending" @click="downloadScan">
-      {{ t(TEXTS.lookAtScan) }}
-    </button>
+        {{ t(TEXTS.lookAtScan) }}
+      </button>
     </template>
   </p>
   <template v-else>

@@ -146,7 +146,9 @@ const downloadFullRecord = (): Promise<void> =>
         >
           <template #urgent>
             <p v-if="exact" class="not-for-posting small">
-              <span class="tag"><AppIcon :icon="LockKeyhole" />{{ t(TEXTS.notForPosting) }}</span>
+              <span class="tag">
+                <AppIcon :icon="LockKeyhole" />{{ t(TEXTS.notForPosting) }}
+              </span>
               <span class="grow soft">{{ t(TEXTS.exactOnlyHere) }}</span>
               <button type="button" class="quiet" :disabled="sending" @click="downloadFullRecord">
                 {{ t(TEXTS.fullRecord) }}

@@ -28,6 +28,8 @@ const label = computed((): Bilingual => {
 </script>
 
 <template>
-  <b v-if="vote.majority === 'reached'" class="area-verdict is-good"><AppIcon :icon="Check" />{{ t(label) }}</b>
+  <b v-if="vote.majority === 'reached'" class="area-verdict is-good">
+    <AppIcon :icon="Check" />{{ t(label) }}
+  </b>
   <span v-else class="area-verdict">{{ t(label) }}</span>
 </template>

@@ -15,7 +15,8 @@ defineProps<{ vote: AreaVote; pale: boolean; showsShare?: boolean }>();
     <span v-if="vote.exact">
       {{ t(area(vote.exact.part)) }}
       <template v-if="showsShare">
-        <br /><span class="soft">{{ shortPercent(vote.exact.part, vote.exact.whole) }}</span>
+        <br />
+        <span class="soft">{{ shortPercent(vote.exact.part, vote.exact.whole) }}</span>
       </template>
     </span>
     <span v-else><AreaVerdict :vote="vote" names-area /></span>

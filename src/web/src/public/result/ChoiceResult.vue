@@ -14,7 +14,13 @@ import type { Choice } from './shape.ts';
 import { outcomeOf } from './verdict.ts';
 import { W as TEXTS } from './words.ts';
 
-const { item } = defineProps<{ item: Choice; number: number; isPartial: boolean; pollArea: number; isPublic: boolean }>();
+const { item } = defineProps<{
+  item: Choice;
+  number: number;
+  isPartial: boolean;
+  pollArea: number;
+  isPublic: boolean;
+}>();
 const whole = computed(() => item.readings.by_rule.took_part);
 const needed = computed(() => findRequiredVotes(item));
 const unanswered = computed(() => whole.value.people - item.turnout.both.valid.people);

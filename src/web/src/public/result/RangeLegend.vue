@@ -10,7 +10,11 @@ const TEXTS = {
 
 <template>
   <p class="range-legend">
-    <span class="legend"><b class="least" />{{ t(TEXTS.least) }}</span>
-    <span class="legend"><b class="possible" />{{ t(TEXTS.most) }}</span>
+    <span class="legend">
+      <b class="least" />{{ t(TEXTS.least) }}
+    </span>
+    <span class="legend">
+      <b class="possible" />{{ t(TEXTS.most) }}
+    </span>
   </p>
 </template>

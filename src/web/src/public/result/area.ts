@@ -42,8 +42,7 @@ function boundTurnout({ options, readings }: Decided, pollArea: number): Range {
 
 /** The share that an answer needs, and whether it has both majorities. Abstentions and objections need none. */
 function findApproval(item: Decided, position: number): { mark: number; carried: boolean | undefined } | undefined {
-  if (item.type === 'committee')
-    return { mark: ORDINARY, carried: item.readings.by_rule.approvals[position]?.carried };
+  if (item.type === 'committee') return { mark: ORDINARY, carried: item.readings.by_rule.approvals[position]?.carried };
 
   const mark = item.majority === 'special' ? SPECIAL : ORDINARY;
   if (item.type === 'matter')
@@ -83,5 +82,4 @@ export function measureArea(item: Decided, position: number, pollArea: number): 
 }
 
 /** Rounds outwards, so that the range still holds. */
-export const formatShares = ({ least, most }: Range): string =>
-  `${Math.floor(100 * least)}–${Math.ceil(100 * most)}%`;
+export const formatShares = ({ least, most }: Range): string => `${Math.floor(100 * least)}–${Math.ceil(100 * most)}%`;
