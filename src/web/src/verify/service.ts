@@ -15,8 +15,8 @@ export const fetchRecord = (poll: string, signal: AbortSignal, progress: (part: 
   fetchFile(toRecordPath(poll), signal, progress);
 
 /** A record or an evidence file, or nothing; `progress` is told which part of it came, where its length is known. */
-export async function fetchFile(path: string, signal: AbortSignal, progress: (part: number) => void): Promise<Blob | undefined> {
-  const response = await get(path, signal);
+export async function fetchFile(path: string, signal: AbortSignal, progress: (part: number) => void, headers: HeadersInit = {}): Promise<Blob | undefined> {
+  const response = await get(path, signal, headers);
   if (!response?.body) return undefined;
   const total = Number(response.headers.get('content-length') ?? 0);
   let parts: BlobPart[] = [];
@@ -64,9 +64,9 @@ export async function fetchEntries(path: string, signal?: AbortSignal): Promise<
   return response?.arrayBuffer().then((bytes) => new Uint8Array(bytes), () => undefined);
 }
 
-async function get(path: string, signal: AbortSignal | null = null): Promise<Response | undefined> {
+async function get(path: string, signal: AbortSignal | null = null, headers: HeadersInit = {}): Promise<Response | undefined> {
   try {
-    const response = await fetch(path, { credentials: 'omit', redirect: 'error', signal });
+    const response = await fetch(path, { credentials: 'omit', redirect: 'error', signal, headers });
     return response.ok ? response : undefined;
   } catch {
     // From the disk, or without a network, there is nothing to fetch.

@@ -63,7 +63,7 @@ function withTempFolder<T>(act: (folder: string) => T): T {
 /** Returns the report of `yepiao verify --json`. Throws if the record is not valid. */
 export const verifyRecord = (files: Files, verifier = programPath as string): Json =>
   withTempFolder((cwd): Json => {
-    writeFileSync(join(cwd, 'record.zip'), findFile(files, 'record.zip'));
+    writeFileSync(join(cwd, 'record.zip'), findFile(files, 'full-record.zip'));
     return JSON.parse(
       execFileSync(verifier, ['--lang', 'en', 'verify', '--json', 'record.zip'], {
         cwd,
@@ -78,7 +78,7 @@ export const hasIndependentTool = Boolean(process.env['CI']) || spawnSync(TOOL, 
 
 /** `belenios-tool` accepts both archives, whose results are the certificate's electronic votes. */
 export function expectToolToAgree(files: Files): void {
-  const record = unzip(findFile(files, 'record.zip'));
+  const record = unzip(findFile(files, 'full-record.zip'));
   withTempFolder((cwd) => {
     for (const side of ['people', 'area'] as const) {
       mkdirSync(join(cwd, side));
@@ -97,8 +97,9 @@ export function expectToolToAgree(files: Files): void {
 
 /** Opens each result printout in `page` and compares its figures with the certificate in the record. */
 export async function expectCertifiedFigures(page: Page, files: Files, { hasWarning = false } = {}): Promise<void> {
-  expect(findFile(files, 'certificate.jws')).toEqual(findFile(unzip(findFile(files, 'record.zip')), 'certificate.jws'));
-  const { items, participation: of } = readCertificate(files);
+  const record = unzip(findFile(files, 'full-record.zip'));
+  expect(findFile(files, 'certificate.jws')).toEqual(findFile(record, 'certificate.jws'));
+  const { items, participation: of } = readExactCertificate(record);
   const read = async (name: string) => {
     await page.setContent(findFile(files, `${name}.html`).toString());
     const text = await page.locator('body').innerText();
@@ -107,12 +108,12 @@ export async function expectCertifiedFigures(page: Page, files: Files, { hasWarn
       .evaluateAll((all) => all.map((row) => [...row.children].map((cell) => cell.textContent)));
     return { text, rows, weights: [...text.matchAll(/(\d+) 人、([\d.]+) ㎡/g)].map((found) => found.slice(1)) };
   };
-  type Votes = Schema<'Votes'>;
-  const cells = (votes?: Votes): string[] => (votes ? [String(votes.people), (votes.area / 100).toFixed(2)] : ['', '']);
+  type Votes = Schema<'Tally'>;
+  const cells = ({ people, area = NaN }: Votes): string[] => [String(people), (area / 100).toFixed(2)];
   const row = (votes: Votes, whole?: Votes) =>
     (['people', 'area'] as const).flatMap((side, at) => [
       cells(votes)[at],
-      whole ? percent(votes[side], whole[side]) : '',
+      whole ? percent(votes[side] ?? NaN, whole[side] ?? NaN) : '',
     ]);
 
   const summary = await read('表决结果汇总表');
@@ -125,15 +126,18 @@ export async function expectCertifiedFigures(page: Page, files: Files, { hasWarn
       ...(['blank', 'invalid'] as const).map((kind) => row(turnout.both[kind])),
     ]),
   );
-  for (const { zh } of items.flatMap(({ sentences }) => sentences)) {
-    // A result that comes with a warning is not printed as simply valid.
-    const isComparison = zh.startsWith('对照');
-    const printed = hasWarning ? zh.replace('表决有效', '按已计入的票达到参与比例') : zh;
-    expect(summary.text).toContain(printed);
-    expect(minutes.text.includes(printed), printed).toBe(!isComparison);
-  }
-  const turnout = [of.entitled, of.took_part, of.electronic, of.assisted, of.paper].filter(({ people }) => people > 0);
-  expect(minutes.weights.slice(0, turnout.length)).toEqual(turnout.map(cells));
+  // A result that comes with a warning is not printed as simply valid.
+  const listPrinted = (certified: typeof items): string[] =>
+    certified
+      .flatMap(({ sentences }) => sentences)
+      .map(({ zh }) => (hasWarning ? zh.replace('表决有效', '按已计入的票达到参与比例') : zh));
+  for (const sentence of listPrinted(items)) expect(summary.text).toContain(sentence);
+
+  // Only the summary has the areas of answers and channels.
+  for (const sentence of listPrinted(readCertificate(files).items))
+    expect(minutes.text.includes(sentence), sentence).toBe(!sentence.startsWith('对照'));
+  expect(minutes.weights.slice(0, 2)).toEqual([of.entitled, of.took_part].map(cells));
+  expect(minutes.text).toContain(`其中纸质选票 ${of.paper.people} 人。`);
 
   const details = await read('表决明细表');
   const sum = (rows: string[][]): Votes => ({
@@ -150,13 +154,17 @@ export async function expectCertifiedFigures(page: Page, files: Files, { hasWarn
     'no column for the channel',
   ).toEqual([]);
 
-  const online = { people: of.took_part.people - of.paper.people, area: of.took_part.area - of.paper.area };
-  expect((await read('选票在哪里')).weights).toEqual([of.took_part, of.paper, online].map(cells));
+  const whereabouts = await read('选票在哪里');
+  expect(whereabouts.weights).toEqual([cells(of.took_part)]);
+  for (const people of [of.paper.people, of.took_part.people - of.paper.people])
+    expect(whereabouts.text).toContain(` ${people} 人`);
+
   const seated = items.flatMap((item) =>
     item.type === 'committee'
       ? [...item.elected, ...item.alternates].map(({ name, position }) => [
           name,
-          ...cells(item.options[position]?.both),
+          String(item.options[position]?.both.people),
+          '过半数',
         ])
       : [],
   );

@@ -289,7 +289,7 @@ async function publishResult(election: Election): Promise<void> {
   await postNotices(election);
 }
 
-async function expectLawfulResult({ stage }: Election): Promise<void> {
+async function expectLawfulResult({ story, stage }: Election): Promise<void> {
   const record = await stage.downloadFullRecord();
   expectVerified(record);
   const { participation, items } = readCertificate(unzip(Buffer.from(record)));

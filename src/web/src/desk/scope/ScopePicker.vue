@@ -90,7 +90,7 @@ watchPostEffect(() =>
       <input ref="partButton" v-model="isPartial" type="radio" :name="id" :value="true" />
       <span>{{ t(TEXTS.part) }}</span>
     </label>
-    <AskedPart v-if="isPartial" v-slot="{ value }" :asked="stairsQuery">
+    <AskedPart v-if="isPartial" :asked="stairsQuery">
       <p v-if="buildings.length === 0" class="panel">{{ t(stairs.length === 0 ? TEXTS.noRoll : TEXTS.noBuildings) }}</p>
       <template v-else>
         <p class="hint">{{ t(TEXTS.hint) }}</p>
