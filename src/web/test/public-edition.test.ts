@@ -42,21 +42,18 @@ describe('an area bar', () => {
     { people: 8, carried: false, rule: 'special', shown: 'missed 60–75%' },
     { people: 7, carried: false, rule: 'special', shown: 'unknown 49–85%' },
   ])('shows $shown for $people owners if carried is $carried', ({ people, carried, rule, shown }) => {
-    const { majority, share, exact } = measureArea(proposal(votes(people), carried, rule), 0, TURNOUT.area);
+    const { majority, share, exact } = measureArea(proposal(votes(people), carried, rule), 0);
     expect([`${majority} ${formatShares(share)}`, exact]).toEqual([shown, undefined]);
   });
 
-  it('holds the true share if blank ballots hide the area that took part', () => {
-    // Eight owners count. The two supporters have between 90 of 870 and 400 of 790.
-    const { share, majority } = measureArea(proposal(votes(2), false, 'ordinary', { people: 8 }), 0, TURNOUT.area);
-
-    expect(share.least).toBeLessThanOrEqual(90 / 870);
-    expect(share.most).toBeGreaterThanOrEqual(400 / 790);
-    expect(majority).toBe('unknown');
+  it('widens if blank ballots hide the area that took part', () => {
+    // Eight owners count, with 600 to 910. Two of them have 90 to 400.
+    const { share, majority } = measureArea(proposal(votes(2), false, 'ordinary', votes(8)), 0);
+    expect([majority, formatShares(share)]).toEqual(['unknown', '9–67%']);
   });
 
   it('is exact in the full edition, where half is not a majority', () => {
-    expect(measureArea(proposal({ people: 4, area: 500 }, false), 0, TURNOUT.area)).toEqual({
+    expect(measureArea(proposal({ people: 4, area: 500 }, false), 0)).toEqual({
       exact: { part: 500, whole: 1000 },
       share: { least: 0.5, most: 0.5 },
       mark: 0.5,
@@ -81,7 +78,7 @@ it('a choice says which majority an offer lacks only if that is known', () => {
     },
   } as unknown as Choice;
 
-  expect(listAnswers(item, TURNOUT.area).map(({ standing, area }) => [standing?.zh, area.majority])).toEqual([
+  expect(listAnswers(item).map(({ standing, area }) => [standing?.zh, area.majority])).toEqual([
     ['面积不够', 'missed'],
     ['未选中', 'unknown'],
     [undefined, 'missed'],

@@ -15,7 +15,7 @@ const SIGNED = bilingual(
   '本次是记名投票：票上有您的房号和签名，计票人会看到您的选择。',
   'Ballots are signed in this poll. Yours shows your flat and signature, so the tellers will see your choices.',
 );
-const TOTALS_PUBLISHED = bilingual('从公布的合计也可能推算出来。', 'The published totals may also reveal them.');
+const TOTALS_PUBLISHED = bilingual('从公布的合计也可能看出来。', 'The published totals may also reveal them.');
 const CHOICES_POSTED = bilingual(
   '按当地规定，每户的选择还要张贴公布。',
   "Local law also requires each flat's choices to be posted.",

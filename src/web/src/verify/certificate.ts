@@ -12,7 +12,9 @@ const MAX_CERTIFICATE = 8 << 20;
 
 export async function isCertificate(file: Blob): Promise<boolean> {
   const start = await file.slice(0, MAX_HEADER).text();
-  return file.size <= MAX_CERTIFICATE && (claimsPurpose('certificate', start) || claimsPurpose('public-certificate', start));
+  return (
+    file.size <= MAX_CERTIFICATE && (claimsPurpose('certificate', start) || claimsPurpose('public-certificate', start))
+  );
 }
 
 export async function explainCertificate(file: Blob): Promise<Bilingual> {

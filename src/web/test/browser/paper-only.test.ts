@@ -275,6 +275,14 @@ test('the defaults in Changchun lead to signed ballots and a tally sheet for fiv
   await story.reopenConsole(chair);
   expectBriefAndClean(await story.takeStep(chair, '公布结果'));
   await postNotices(election);
+
+  // A named vote publishes its exact areas, and the page checks them against the signed copy.
+  const result = await browser.newPage({ locale: 'zh-CN' });
+  await result.goto(`${program.url}${stage.page}#/result`);
+  await result.getByText('签名已核对').waitFor();
+  await expect(result.locator('.ranking > li').first()).toContainText(/\d\.\d\d ㎡/);
+  await expect(result.getByText('不公布各选项的精确面积')).toHaveCount(0);
+
   const record = await program.bytes(`/api/v1/public/polls/${stage.poll}/record`);
   expect(expectVerified(record)).toMatchObject({ verdict: 'valid', log: { ballots: 0, papers: VOTER_COUNT } });
 

@@ -18,7 +18,6 @@ const { item } = defineProps<{
   item: Choice;
   number: number;
   isPartial: boolean;
-  pollArea: number;
   isPublic: boolean;
 }>();
 const whole = computed(() => item.readings.by_rule.took_part);
@@ -42,7 +41,7 @@ const unanswered = computed(() => whole.value.people - item.turnout.both.valid.p
     </p>
     <ul class="ranking">
       <li
-        v-for="(row, index) in listAnswers(item, pollArea)"
+        v-for="(row, index) in listAnswers(item)"
         :key="index"
         :class="{ cut: index === item.readings.by_rule.approvals.length }"
       >

@@ -18,7 +18,7 @@ import type { Committee, ResultPoll } from './shape.ts';
 import { outcomeOf } from './verdict.ts';
 import { areaNeeded, otherCandidates, peopleNeeded, seatsOf, STANDINGS, W } from './words.ts';
 
-const { item, number, poll, lot, isPartial } = defineProps<{ item: Committee; number: number; poll: ResultPoll; lot: Schema<'TieLot'> | null; isOnHold: boolean; isPartial: boolean; pollArea: number; isPublic: boolean }>();
+const { item, number, poll, lot, isPartial } = defineProps<{ item: Committee; number: number; poll: ResultPoll; lot: Schema<'TieLot'> | null; isOnHold: boolean; isPartial: boolean; isPublic: boolean }>();
 const outcome = computed(() => ({ ...outcomeOf(item, lot), isPartial }));
 const whole = computed(() => item.readings.by_rule.took_part);
 const ranked = computed(() => rankCandidates(item, poll.struck.map(({ candidate }) => candidate), lot));
@@ -65,7 +65,7 @@ function photoOf(position: number): string | undefined {
           <ShareMeter :part="row.votes.people" :whole="whole.people" :needed="whole.people / 2" :pale="!hasSeat(row)" />
           <span>{{ say(people(row.votes.people)) }}</span>
         </div>
-        <AreaVotes :vote="measureArea(item, row.position, pollArea)" :pale="!hasSeat(row)" />
+        <AreaVotes :vote="measureArea(item, row.position)" :pale="!hasSeat(row)" />
         <div class="standing">
           <span v-if="isOnHold && hasSeat(row)" class="tag warn">{{ say(W.provisional) }}</span>
           <span v-else :class="TAGS[row.standing] ?? 'soft small'"><AppIcon v-if="row.standing === 'elected'" :icon="Check" />{{ say(findStrikeCause(poll.struck, row.position) ?? STANDINGS[row.standing]) }}</span>

@@ -2,6 +2,7 @@
 /** A table of all the certified figures for an item. */
 import { computed } from 'vue';
 import { area, count, percent } from '../../base/figures.ts';
+import type { Schema } from '../../base/query.ts';
 import { findStrikeCause, type Struck } from '../../base/struck.ts';
 import { bilingual, langOf, t, type Bilingual } from '../../i18n/index.ts';
 import { rankCandidates, type Ranked } from './ranking.ts';
@@ -9,8 +10,6 @@ import type { Decided } from './shape.ts';
 import { answerName, W as TEXTS } from './words.ts';
 
 const { item, struck } = defineProps<{ item: Decided; struck: readonly Struck[] }>();
-type Tally = Decided['options'][number]['both'];
-
 const hasAreas = computed(() => item.options.every(({ both }) => both.area !== undefined));
 const headings = computed(() => [
   TEXTS.people,
@@ -19,7 +18,7 @@ const headings = computed(() => [
   ...(hasAreas.value ? [TEXTS.areaShare] : []),
 ]);
 
-function describeArea({ area: exact, area_range: range }: Tally): string {
+function describeArea({ area: exact, area_range: range }: Schema<'Tally'>): string {
   if (exact !== undefined) return t(area(exact));
   if (!range) return '–';
 

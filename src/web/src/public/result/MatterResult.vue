@@ -10,13 +10,13 @@ import type { Matter } from './shape.ts';
 import { meaningOf, outcomeOf } from './verdict.ts';
 import { answerName, legendLabel, W } from './words.ts';
 
-const { item, isPartial, pollArea } = defineProps<{ item: Matter; number: number; isPartial: boolean; pollArea: number }>();
+const { item, isPartial } = defineProps<{ item: Matter; number: number; isPartial: boolean }>();
 const whole = computed(() => item.readings.by_rule.took_part);
 const outcome = computed(() => ({ ...outcomeOf(item), isPartial }));
 const meaning = computed(() => meaningOf(outcome.value));
 const isSpecial = computed(() => item.majority === 'special');
 const favour = computed(() => item.options.findIndex(({ name }) => name === 'favour'));
-const byArea = computed(() => measureArea(item, favour.value, pollArea));
+const byArea = computed(() => measureArea(item, favour.value));
 /** The measures that have an exact figure for every answer. */
 const sides = computed(() => (byArea.value.exact ? (['people', 'area'] as const) : (['people'] as const)));
 /** Blank and invalid ballots, where the rules count them as taking part. */

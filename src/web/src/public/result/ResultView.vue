@@ -67,7 +67,6 @@ const checkedLot = computed(() => {
 const verdict = computed(() => summarizeResult(result, checkedLot.value));
 const isPartial = computed(() => result.partial === true);
 const isPublic = computed(() => result.edition === 'public');
-const pollArea = computed(() => result.certified.participation.took_part.area);
 const remarks = computed(() => sortRemarks(result));
 
 const signed = useQuery(() =>
@@ -107,7 +106,6 @@ const channels = computed(() => {
         :is-on-hold="isProvisional(result)"
         :is-partial="isPartial"
         :is-public="isPublic"
-        :poll-area="pollArea"
       />
       <ChoiceResult
         v-for="{ item, number } in choices"
@@ -116,7 +114,6 @@ const channels = computed(() => {
         :number="number"
         :is-partial="isPartial"
         :is-public="isPublic"
-        :poll-area="pollArea"
       />
       <section v-if="matters.length > 0" class="card matters">
         <header>
@@ -129,7 +126,6 @@ const channels = computed(() => {
           :item="item"
           :number="number"
           :is-partial="isPartial"
-          :poll-area="pollArea"
         />
         <RangeLegend v-if="isPublic" />
       </section>

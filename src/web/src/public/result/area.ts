@@ -2,6 +2,7 @@
  * Works out what a result says about the area behind an answer. The full edition has the exact figure. The public one
  * has the range that the head count implies, which the verdict often narrows to one side of the threshold.
  */
+import type { Schema } from '../../base/query.ts';
 import { overHalf, threeQuarters } from './majority.ts';
 import type { Decided } from './shape.ts';
 
@@ -26,18 +27,8 @@ const ORDINARY = 1 / 2;
 
 const divide = (part: number, whole: number): number => (whole > 0 ? Math.min(1, part / whole) : 0);
 
-function findRange({ area, area_range: range }: Decided['options'][number]['both']): Range {
+function findRange({ area, area_range: range }: Schema<'Tally'>): Range {
   return range ?? { least: area ?? 0, most: area ?? 0 };
-}
-
-/** An item's turnout has no public area if it leaves out blank ballots, because that would give theirs away. */
-function boundTurnout({ options, readings }: Decided, pollArea: number): Range {
-  const { people, area } = readings.by_rule.took_part;
-  if (area !== undefined) return { least: area, most: area };
-
-  // The mean of the k smallest areas never falls as k grows, so each answer's range gives a lower bound.
-  const bounds = options.map(({ both }) => (both.people > 0 ? (findRange(both).least / both.people) * people : 0));
-  return { least: Math.floor(Math.max(0, ...bounds)), most: pollArea };
 }
 
 /** The share that an answer needs, and whether it has both majorities. Abstentions and objections need none. */
@@ -58,11 +49,11 @@ function findApproval(item: Decided, position: number): { mark: number; carried:
   return { mark: ORDINARY, carried: verdict === 'too_few_took_part' ? undefined : verdict === 'rejected' };
 }
 
-/** `pollArea` is the area of everybody who took part in the poll. */
-export function measureArea(item: Decided, position: number, pollArea: number): AreaVote {
+export function measureArea(item: Decided, position: number): AreaVote {
   const votes = item.options[position]?.both ?? { people: 0 };
   const part = findRange(votes);
-  const whole = boundTurnout(item, pollArea);
+  // The turnout is a range too if it leaves out blank ballots, whose area it would give away.
+  const whole = findRange(item.readings.by_rule.took_part);
   const exact = votes.area === undefined ? undefined : { part: votes.area, whole: whole.most };
   const share = { least: divide(part.least, whole.most), most: divide(part.most, whole.least) };
 

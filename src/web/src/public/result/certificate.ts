@@ -2,7 +2,7 @@
 import { bytes } from '../../base/api.ts';
 import { hex, textOf } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
-import { jwsPayload } from '../../crypto/jws.ts';
+import { claimsPurpose, jwsPayload } from '../../crypto/jws.ts';
 import { itemInForce, standingOf, type SignedItem } from '../../audit/outcome/standing.ts';
 import { readOpening } from '../../audit/record/opening.ts';
 import { listItemsBeforeDraw } from './current.ts';
@@ -37,14 +37,16 @@ function hasCertifiedWinners(result: Result): boolean {
 }
 
 /**
- * Throws where the certificate is not signed with the key of the opening. A result with the staff's exact figures is compared with the
- * `exact` certificate, which the public one names by its digest.
+ * Throws where the certificate is not signed with the key of the opening. A public certificate has no exact areas, so those are compared with the
+ * copy that it names by its digest. Staff pass that copy, and a named vote publishes it.
  */
-export async function certificateSays(poll: string, result: Result, exact?: Uint8Array): Promise<boolean> {
+export async function certificateSays(poll: string, result: Result, staffCopy?: Uint8Array): Promise<boolean> {
   const path = (rest: string): string => `polls/${encodeURIComponent(poll)}/${rest}`;
   const [opening, certificate] = await Promise.all([bytes(path('opening/opening.json')), bytes(path('certificate.jws'), { fresh: true })]);
   const key = readOpening(opening).keys.certificate;
-  const published = readCertificate(exact || result.edition === 'public' ? 'public-certificate' : 'certificate', key, certificate);
+  const isPublic = claimsPurpose('public-certificate', textOf(certificate) ?? '');
+  const published = readCertificate(isPublic ? 'public-certificate' : 'certificate', key, certificate);
+  const exact = isPublic && result.edition === 'full' ? (staffCopy ?? (await bytes(path('certificate.jws?exact=true'), { fresh: true }))) : undefined;
   if (exact && published.exact !== hex(digest(exact))) return false;
 
   const signed = exact ? readCertificate('certificate', key, exact) : published;

@@ -59,10 +59,10 @@ function getOfferStatus(item: Choice, position: number, byArea: AreaVote): Bilin
 }
 
 /** Lists the offers, followed by "none of these" and "abstain". */
-export function listAnswers(item: Choice, pollArea: number): AnswerRow[] {
+export function listAnswers(item: Choice): AnswerRow[] {
   const { approvals, winner, run_off: runOff } = item.readings.by_rule;
   return item.options.map(({ name, both }, position) => {
-    const byArea = measureArea(item, position, pollArea);
+    const byArea = measureArea(item, position);
     return {
       name: position < approvals.length ? bilingual(name, name) : answerName(name),
       votes: both,

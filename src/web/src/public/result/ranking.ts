@@ -20,7 +20,7 @@ export interface Ranked {
   /** The zero-based index in the published candidate list. */
   readonly position: number;
   readonly name: string;
-  readonly votes: Committee['options'][number]['both'];
+  readonly votes: Schema<'Tally'>;
   readonly standing: Standing;
   /** Tied candidates share a rank. Candidates who were struck off have none. */
   readonly rank: number | undefined;
