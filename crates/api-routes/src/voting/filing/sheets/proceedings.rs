@@ -9,6 +9,7 @@ use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::disclosure::Returned;
 use yepiao_election::language::Text;
 use yepiao_election::paper::Serials;
+use yepiao_election::record::Edition;
 use yepiao_election::weight::exact_sum;
 use yepiao_flows::voting::filing::counts::{self, CountEvent};
 use yepiao_flows::voting::filing::remarks::list_remarks;
@@ -278,7 +279,7 @@ fn add_paper_count(
         ));
 
         if let Some(acceptance) = paper::find_box_acceptance(source.poll, &balance.ballot_box)? {
-            let [sentence, _] = acceptance.describe(words);
+            let [sentence, _] = acceptance.describe(words, Edition::Public);
             report.add_text(sentence);
         }
         for incident in paper::list_box_incidents(source.poll, &balance.ballot_box) {
