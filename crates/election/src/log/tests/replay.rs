@@ -477,6 +477,7 @@ fn model(rules: Rules, entries: &[Entry]) -> (Vec<u64>, Vec<u64>) {
             }
             Entry::Extend { .. } => false,
             Entry::Close => !closed,
+            Entry::Facts { .. } => closed && !cancelled,
             Entry::Sheet { .. } => {
                 closed && !cancelled && !has(|e| matches!(e, Entry::Sheet { .. }))
             }
