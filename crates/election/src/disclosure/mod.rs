@@ -30,7 +30,7 @@ pub use warnings::{EarlyEnd, PlaceWarning};
 
 use self::item::Item;
 use self::sums::Sums;
-use crate::certificate::Decision;
+use crate::certificate::{Decision, DecisionItem};
 use crate::channels::turnout::Participation;
 use crate::head_counts::{Edition, InHeadCounts};
 use crate::json::JsonFault;
@@ -128,8 +128,7 @@ impl Disclosure {
         strikes: &[Strike],
         rulings: &[Ruling],
     ) -> Result<Self, JsonFault> {
-        let effects = self.items.iter().map(ItemDisclosure::effect).collect();
-        let attested = Attested { facts: self.facts.with_unit_areas()?, effects };
+        let attested = Attested::of(self)?;
         let subject = Subject {
             decision: &InHeadCounts::of(decision)?.into_unit_areas(),
             ranking: rules.ranking.value,
@@ -205,6 +204,11 @@ impl Serialize for Disclosure {
 }
 
 impl Attested {
+    pub(crate) fn of(exact: &Disclosure) -> Result<Self, JsonFault> {
+        let effects = exact.items.iter().map(ItemDisclosure::effect).collect();
+        Ok(Self { facts: exact.facts.with_unit_areas()?, effects })
+    }
+
     /// Head counts cannot show that an outcome is safe from anything that the service left out.
     fn apply(&self, items: &mut [ItemDisclosure], facts: &Facts, decision: &Decision) {
         let Participation { entitled, took_part, .. } = decision.participation;
@@ -214,13 +218,22 @@ impl Attested {
             && may_have_lowered_turnout(facts)
             && (has_more_doubts || !may_have_lowered_turnout(&self.facts));
 
-        for (item, effect) in items.iter_mut().zip(&self.effects) {
+        for ((item, effect), result) in items.iter_mut().zip(&self.effects).zip(&decision.items) {
+            item.margin.rival = item.margin.rival.map(|rival| find_next(result).unwrap_or(rival));
             item.could_change = effect.could_change || has_more_doubts;
             item.contested = effect.contested;
             item.non_voters_could_change =
                 effect.non_voters_could_change || are_non_voters_unweighed;
         }
     }
+}
+
+/// Finds the candidate who is next in line for a seat, which head counts alone may not show.
+fn find_next(result: &DecisionItem) -> Option<usize> {
+    let DecisionItem::Committee(election) = result else { return None };
+    let reading = &election.readings.by_rule;
+    let tied = reading.ties.iter().filter(|tie| tie.seats > 0).flat_map(|tie| &tie.candidates);
+    tied.chain(&reading.alternates).next().copied()
 }
 
 fn weigh_items(subject: &Subject<'_>, facts: &Facts) -> Vec<ItemDisclosure> {

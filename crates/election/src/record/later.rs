@@ -12,9 +12,10 @@ use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 
 use super::audit::AuditedRecord;
+use super::{RecordFault, RecordFormat};
 use crate::disclosure::Facts;
 use crate::json::JsonFault;
-use crate::log::leaf::{Leaf, State};
+use crate::log::leaf::{Entry, Leaf, State};
 use crate::log::replay::{LogFault, LogProblem};
 use crate::log::stage::{Lookup, Standing};
 use crate::log::tree::leaf_hash;
@@ -76,6 +77,14 @@ impl AuditedRecord {
 
             let Ok(checked) = stage.check(&leaf, &mut EmptyLookup);
             checked.map_err(|problem: LogProblem| LogFault { index: stage.size, problem })?;
+            let is_other_format = match self.report.format {
+                RecordFormat::Single => matches!(leaf.entry, Entry::Facts { .. }),
+                RecordFormat::TwoEditions => Facts::are_in_reason(&leaf.entry),
+            };
+            if is_other_format {
+                let reason = RecordFault::OtherFormat(index).to_string();
+                return Err(JsonFault::Shape { path: "type".into(), reason }.into());
+            }
             Facts::update(&mut None, &leaf.entry)?;
             stage.advance(&leaf);
             stage.size = stage.size.saturating_add(1);

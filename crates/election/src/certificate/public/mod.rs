@@ -26,6 +26,7 @@ use crate::head_counts::InHeadCounts;
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
 use crate::jws::{self, Format, JwsFault};
+use crate::package::Agenda;
 use crate::rules::Rules;
 use crate::strike::Strike;
 
@@ -66,13 +67,21 @@ impl PublicDecision {
         Ok(decision)
     }
 
-    /// Replaces the outcomes with those that a certificate states. [`Self::area_checks`] then says
-    /// whether they are possible.
-    pub(crate) fn adopt_outcomes(&mut self, stated: &Self, rules: &Rules, strikes: &[Strike]) {
+    /// Replaces the outcomes with those that a certificate states, if they are possible.
+    pub(crate) fn adopt_outcomes(
+        &mut self,
+        stated: &Self,
+        agenda: &Agenda,
+        rules: &Rules,
+        strikes: &[Strike],
+    ) -> Result<(), CertificateFault> {
         for (own, stated) in self.items.iter_mut().zip(&stated.items) {
             conversion::adopt_outcome(own, stated);
         }
+        // This also bounds the stated numbers and lists, before they are put into words.
+        self.area_checks(agenda, rules, strikes)?;
         sentences::write(self, rules, strikes);
+        Ok(())
     }
 
     /// Returns the same outcomes with an area of 1 for each voter.

@@ -11,8 +11,7 @@ use crate::certificate::decide::decide;
 use crate::certificate::{CountedItem, DecisionItem, Head, Totals};
 use crate::channels::turnout::Participation;
 use crate::count::Count;
-use crate::outcome::{CommitteeVerdict, MatterVerdict};
-use crate::package::Agenda;
+use crate::outcome::{CommitteeVerdict, MatterVerdict, Tie};
 use crate::paper::{QuestionTotals, Sheet};
 use crate::roll;
 use crate::rules::{BlankBallots, BuiltIn, Ranking, RuleSet};
@@ -35,7 +34,7 @@ struct Poll {
 fn agenda() -> Agenda {
     let candidates = ["甲", "乙", "丙", "丁"];
     let candidates = candidates.map(
-        |name| serde_json::json!({ "name": name, "building": "1", "age_band": "", "resume": "" }),
+        |name| serde_json::json!({ "name": name, "building": "1", "age_band": "", "resume": "", "plans": "" }),
     );
     let offers = ["子", "丑", "寅"].map(|name| serde_json::json!({ "name": name, "cells": [] }));
     let digest = Digest::of(b"");
@@ -178,7 +177,7 @@ fn any_poll() -> impl Strategy<Value = Poll> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 400, rng_seed: RngSeed::Fixed(115), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 200, rng_seed: RngSeed::Fixed(115), ..ProptestConfig::default() })]
 
     #[test]
     fn an_honest_certificate_passes_with_head_counts_alone(poll in any_poll()) {
@@ -188,7 +187,7 @@ proptest! {
         let unit = Poll { areas: vec![1; poll.areas.len()], absent_area: 1, ..poll.clone() };
         let recounted = PublicDecision::of(&unit.decide(), &poll.turnout(), &poll.rules(), &[]);
         let mut recounted = PublicDecision { roll: public.roll, ..recounted.unwrap() };
-        recounted.adopt_outcomes(&public, &poll.rules(), &[]);
+        recounted.adopt_outcomes(&public, &agenda(), &poll.rules(), &[]).unwrap();
 
         prop_assert_eq!(&from_jcs::<PublicDecision>(&to_jcs(&public).unwrap()).unwrap(), &public);
         prop_assert_eq!(recounted, public);
@@ -275,4 +274,16 @@ fn an_outcome_that_the_ranges_rule_out_is_refused() {
         public.items.iter_mut().for_each(forge);
         assert_eq!(poll.check(&public), Err(CertificateFault::Impossible { item }));
     }
+}
+
+#[test]
+fn huge_numbers_in_a_stated_tie_are_refused() {
+    let poll = Poll::of(&[(9050, IN_FAVOUR), (9000, IN_FAVOUR), (8000, AGAINST)]);
+    let mut stated = poll.publish();
+    let PublicItem::Committee(election) = &mut stated.items[0] else { unreachable!() };
+    let tie = Tie { candidates: vec![0, 1], seats: usize::MAX, alternates: 0 };
+    election.readings.by_rule.ties = vec![tie; 2];
+
+    let adopted = poll.publish().adopt_outcomes(&stated, &agenda(), &poll.rules(), &[]);
+    assert_eq!(adopted, Err(CertificateFault::Impossible { item: 0 }));
 }

@@ -112,7 +112,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             let mut decision =
                 PublicDecision { roll, ..PublicDecision::of(decision, turnout, rules, strikes)? };
             if self.edition == Edition::Public {
-                decision.adopt_outcomes(&stated.decision, rules, strikes);
+                decision.adopt_outcomes(&stated.decision, agenda, rules, strikes)?;
             }
             let area_checks = decision.area_checks(agenda, rules, strikes)?;
 

@@ -8,9 +8,9 @@ use yepiao_crypto::hash::Digest;
 use super::{AuditedRecord, Setup, Work};
 use crate::certificate::{CertificateFault, Decision};
 use crate::disclosure::{
-    Addendum, Attested, Disclosure, Doubt, Facts, ItemDisclosure, LostEntries, Subject,
+    Addendum, Attested, Disclosure, Doubt, Facts, ItemDisclosure, LostEntries, Statement, Subject,
 };
-use crate::head_counts::Edition;
+use crate::head_counts::{Edition, InHeadCounts};
 use crate::json::JsonFault;
 use crate::log::leaf::{Entry, Leaf};
 use crate::log::opening::Keys;
@@ -23,6 +23,9 @@ use crate::record::fault::RecordFault;
 use crate::record::files::{CERTIFICATE, LOG, README_EN, SUPPLEMENT, TURNOUT};
 use crate::record::supplement::Supplement;
 use crate::strike::Strike;
+
+/// Each costs a signature check on a large document.
+const MAX_FACTS_ENTRIES: usize = 10_000;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Remembers the facts that a leaf states, and where voting closed.
@@ -48,11 +51,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 })
             }
             (RecordFormat::TwoEditions, Entry::Facts { facts, exact, turnout }) => {
-                self.facts_entry.get_or_insert(index);
-                if self.digests.get(TURNOUT).is_some_and(|digest| *digest != turnout) {
-                    self.fail(RecordCheck::Turnout, TURNOUT, RecordFault::OtherTurnout(index));
-                }
-                self.resolve_facts(*facts, exact, keys).map(|facts| self.logged_facts = Some(facts))
+                self.read_facts_entry(index, *facts, exact, turnout, keys)
             }
             (RecordFormat::TwoEditions, entry) if Facts::are_in_reason(&entry) => {
                 Err(RecordFault::OtherFormat(index))
@@ -62,6 +61,32 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         if let Err(fault) = result {
             self.fail(RecordCheck::Log, LOG, fault);
         }
+    }
+
+    fn read_facts_entry(
+        &mut self,
+        index: u64,
+        facts: InHeadCounts<Statement>,
+        exact: Digest,
+        turnout: Digest,
+        keys: &Keys,
+    ) -> Result<(), RecordFault> {
+        if self.facts_entries.len() >= MAX_FACTS_ENTRIES {
+            return Err(RecordFault::OtherFormat(index));
+        }
+        self.facts_entries.push(index);
+        if self.digests.get(TURNOUT).is_some_and(|digest| *digest != turnout) {
+            self.fail(RecordCheck::Turnout, TURNOUT, RecordFault::OtherTurnout(index));
+        }
+
+        // The trustees sign only the entries up to the sheet, so a later one must not clear them.
+        let mut facts = self.resolve_facts(facts, exact, keys)?;
+        if let Some(earlier) = self.logged_facts.take() {
+            facts.carry_over(&earlier, None);
+            facts.include(&Facts { periods: earlier.periods, ..Facts::default() });
+        }
+        self.logged_facts = Some(facts);
+        Ok(())
     }
 
     pub(super) fn find_lost_entries(&self, history: &History) -> Option<Addendum> {
@@ -178,7 +203,7 @@ impl AuditedRecord {
             Edition::Full => (self.decision.clone()?, None),
             Edition::Public => {
                 let decision = self.public.as_ref()?.decision.with_unit_areas().ok()?;
-                (decision, Some(self.attested.as_ref()?))
+                (decision, Some(self.find_effects()?))
             }
         };
         let subject = Subject {
@@ -187,7 +212,7 @@ impl AuditedRecord {
             strikes: &self.strikes,
             rulings: &self.rulings,
             is_record: true,
-            attested,
+            attested: attested.as_ref(),
         };
 
         let (mut proven, mut signed) = self.collect_facts();
@@ -203,6 +228,14 @@ impl AuditedRecord {
             stated.include(signed);
         }
         Some(Disclosure::weigh(&subject, stated, &proven))
+    }
+
+    /// A full record proves what its facts mean, so it need not take the supplement's word.
+    fn find_effects(&self) -> Option<Attested> {
+        if self.report.edition == Edition::Public {
+            return self.attested.clone();
+        }
+        Attested::of(&self.weigh_facts(None, Edition::Full)?).ok()
     }
 
     /// Returns the facts that the record proves, and the latest that it has a signature for.

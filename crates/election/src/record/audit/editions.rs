@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::io::{Read, Seek};
+use std::sync::Arc;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -30,7 +31,7 @@ const MAX_DOCUMENTS: usize = 100_000;
 
 /// The lines of `exact/documents.jsonl` by their digests, and whether a file has named each.
 #[derive(Default)]
-pub(super) struct ExactDocuments(BTreeMap<Digest, (String, bool)>);
+pub(super) struct ExactDocuments(BTreeMap<Digest, (Arc<str>, bool)>);
 
 impl ExactDocuments {
     fn parse(bytes: &[u8]) -> Result<Self, RecordFault> {
@@ -41,12 +42,10 @@ impl ExactDocuments {
         {
             return Err(RecordFault::Documents);
         }
-        Ok(Self(
-            lines.map(|line| (Digest::of(line.as_bytes()), (line.to_owned(), false))).collect(),
-        ))
+        Ok(Self(lines.map(|line| (Digest::of(line.as_bytes()), (line.into(), false))).collect()))
     }
 
-    fn take(&mut self, digest: Digest) -> Result<String, RecordFault> {
+    fn take(&mut self, digest: Digest) -> Result<Arc<str>, RecordFault> {
         let (document, is_named) = self.0.get_mut(&digest).ok_or(RecordFault::NoExactDocument)?;
         *is_named = true;
         Ok(document.clone())
@@ -94,7 +93,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         if InHeadCounts::of(&content)? != public {
             return Err(RecordFault::EditionsDiffer);
         }
-        Ok((content, Some(document)))
+        Ok((content, Some(document.to_string())))
     }
 
     pub(super) fn resolve_facts(
@@ -129,7 +128,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     ) -> Result<String, RecordFault> {
         let certificate: PublicCertificate =
             jws::open_as(PublicCertificate::FORMAT, &keys.certificate, public)?;
-        self.documents.take(certificate.exact)
+        Ok(self.documents.take(certificate.exact)?.to_string())
     }
 
     pub(super) fn resolve_ruling(

@@ -199,7 +199,7 @@ pub fn audit<R: Read + Seek + Send>(
         edition: Edition::Full,
         withheld: BTreeMap::new(),
         documents: ExactDocuments::default(),
-        facts_entry: None,
+        facts_entries: Vec::new(),
         turnout: None,
         public_rulings: Vec::new(),
         exact_certificate: None,
@@ -282,8 +282,8 @@ struct Work<'r, R> {
     /// The digests of the files that a public record leaves out.
     withheld: BTreeMap<String, Digest>,
     documents: ExactDocuments,
-    /// The index of the first `facts` entry.
-    facts_entry: Option<u64>,
+    /// The indices of the `facts` entries.
+    facts_entries: Vec<u64>,
     /// The checked `turnout.json` of version 4.
     turnout: Option<PublicTurnout>,
     public_rulings: Vec<PublicRuling>,
@@ -457,7 +457,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             (CERTIFICATE, is_counted),
             (files::SUPPLEMENT, has_editions && is_counted),
             (files::APPROVALS, has_editions),
-            (files::DOCUMENTS, has_editions && counted),
+            (files::DOCUMENTS, has_editions && (counted || !self.facts_entries.is_empty())),
         ];
         let misplaced = container
             .names()
