@@ -132,11 +132,10 @@ fn a_file_that_has_only_one_of_two_corrected_id_numbers_keeps_the_other(server: 
     roll.correct(101, json!({ "owners": [identify("张三", 1), identify("李芳", 8)] }));
     let corrected = roll.flat(101).ok(200);
 
-    let file = write_file();
-    let row = file.lines().nth(1).unwrap().replace("张三", "李芳").replace(&id_number(1), "");
-    let import = roll.upload(&format!("{}\n{}\n", file.trim_end(), row.replace(PHONE, "")));
-    let decision =
-        json!({ "line": file.lines().count() + 1, "action": "confirm", "code": "id_missing" });
+    let file =
+        write_file().replace("手机号", "手机号,份额").replace(PHONE, &format!("{PHONE},50%"));
+    let import = roll.upload(&format!("{file}3,1,101,80.00,李芳,,,50%\n"));
+    let decision = json!({ "line": 4, "action": "confirm", "code": "id_missing" });
     let request = roll.0.chair.request("POST", &format!("{import}/decisions"));
     request.header("If-Match", "\"1\"").json(&decision).send().ok(201);
     roll.take(&import, &json!({})).ok(200);
