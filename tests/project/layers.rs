@@ -89,6 +89,7 @@ const RESTRICTIONS: &[Restriction] = &[
     restrict(
         "image",
         &[
+            "crates/api/src/render/picture/memory.rs",
             "crates/api/src/render/picture/mod.rs",
             "crates/api/src/render/picture/tests.rs",
             "crates/api/src/render/qr.rs",

@@ -26,6 +26,7 @@ pub mod sms;
 pub mod staff_codes;
 pub mod take_downs;
 pub mod tasks;
+pub mod unusual_values;
 pub mod voters;
 
 use serde::{Deserialize, Serialize};

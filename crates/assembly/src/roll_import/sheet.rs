@@ -232,7 +232,7 @@ pub enum ImportRefusal {
     NoColumns,
     /// The owners' names are masked, as in an export for staff.
     #[error(
-        "the names are masked (王**), as in a list exported from Yepiao; use the original file with the full names"
+        "the names are masked with asterisks, as in a list exported from Yepiao; use the original file with the full names"
     )]
     MaskedNames,
 }

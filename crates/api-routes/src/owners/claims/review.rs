@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::claims::SecondReview;
+use yepiao_api::views::unusual_values::UnusualValue;
 use yepiao_api::views::voters::Claim;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router,
@@ -25,7 +26,6 @@ use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
 use crate::owners::claims::StoredFile;
-use crate::owners::rolls::units::UnusualValue;
 
 /// Path parameters of a claim.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

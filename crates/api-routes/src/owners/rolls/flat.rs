@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::call::Conditions;
 use yepiao_api::http::reply;
+use yepiao_api::views::unusual_values::UnusualValue;
 use yepiao_api::{
     Access, Answer, Body, CommunityPath, FlatPath, NO_BODY, PathParams, PendingAnswer, Result,
     Router, StaffCall, add_routes,
@@ -19,7 +20,7 @@ use yepiao_flows::{CommunityAccess, Context, Permission};
 use yepiao_store::ids::UnitId;
 use zeroize::Zeroizing;
 
-use crate::owners::rolls::units::{RollUnit, UnusualValue};
+use crate::owners::rolls::units::RollUnit;
 
 /// A flat and its owners. Omitted fields stay as they are.
 #[derive(Deserialize, ToSchema)]

@@ -6,6 +6,7 @@ use yepiao_api::http::paths::build_flat_link;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::rolls::Address;
+use yepiao_api::views::unusual_values::UnusualValue;
 use yepiao_api::{
     Access, Body, CommunityPath, PathParams, PendingAnswer, QueryParams, Rfc3339, Router,
     StaffCall, add_routes, to_rfc3339,
@@ -261,32 +262,6 @@ fn show_owners(
             },
         )
     })
-}
-
-/// An error about a flat that staff can overrule. An import holds a row for review with the same
-/// code.
-#[derive(Clone, Copy, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub(in crate::owners) enum UnusualValue {
-    AreaImplausible,
-    OwnerPlaceholder,
-    OwnerDeceased,
-    TwoOwnersUnclear,
-    IdCheckDigit,
-    MinorWithoutGuardian,
-}
-
-impl From<UnusualValue> for RowCode {
-    fn from(value: UnusualValue) -> Self {
-        match value {
-            UnusualValue::AreaImplausible => Self::AreaImplausible,
-            UnusualValue::OwnerPlaceholder => Self::OwnerPlaceholder,
-            UnusualValue::OwnerDeceased => Self::OwnerDeceased,
-            UnusualValue::TwoOwnersUnclear => Self::TwoOwnersUnclear,
-            UnusualValue::IdCheckDigit => Self::IdCheckDigit,
-            UnusualValue::MinorWithoutGuardian => Self::MinorWithoutGuardian,
-        }
-    }
 }
 
 /// The correction of a unit. Fields that are omitted stay as they are.
