@@ -77,7 +77,7 @@ export const weight = (flats: number): Bilingual =>
     : bilingual('算 1 人', 'counts as 1 person');
 
 export const ORIGINS: Readonly<Record<RollOrigin, Bilingual>> = {
-  import: bilingual('导入文件', 'imported file'),
+  import: bilingual('导入或恢复', 'import or restore'),
   amendment: bilingual('逐户更正', 'manual correction'),
 };
 
