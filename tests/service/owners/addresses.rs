@@ -96,6 +96,19 @@ fn assert_similar(answer: &Answer, listed: &str) {
     assert!(text(&problem["errors"][0]["detail"]).ends_with(listed), "{problem}");
 }
 
+fn a_null_or_a_dropped_zero_does_not_add_a_listed_flat_again(server: &Server) {
+    let roll = Roll::of_three_flats(server);
+    roll.put("3/-/B029").ok(201);
+    let before = roll.list();
+
+    assert_similar(&roll.put("3/-/B29"), "B029");
+    for address in ["3/null/201", "None/1/201", "3/1/undefined"] {
+        roll.put(address).problem(422, "field_invalid");
+    }
+
+    assert_eq!(roll.list(), before);
+}
+
 fn a_missing_stairwell_does_not_add_a_listed_flat_again(server: &Server) {
     let roll = Roll::of_three_flats(server);
     let before = roll.list();
@@ -321,6 +334,7 @@ fn the_exported_roll_is_refused_as_a_whole(server: &Server) {
 }
 
 stories!(
+    a_null_or_a_dropped_zero_does_not_add_a_listed_flat_again,
     a_missing_stairwell_does_not_add_a_listed_flat_again,
     a_registration_does_not_add_a_listed_flat_again,
     a_put_never_changes_a_flat_of_another_phase,

@@ -22,7 +22,16 @@ pub fn is_implausible_address(UnitAddress { building, stair, room }: &UnitAddres
         whole.len() > 1 && [whole, part].iter().all(|own| own.parse::<u32>().is_ok())
     });
 
-    [building, stair, room].into_iter().any(|part| is_code(part) || is_unreadable(part))
+    // A program writes these for a part that it lacks.
+    let is_null = |part: &str| {
+        ["null", "none", "undefined", "nan", "nil"]
+            .iter()
+            .any(|word| part.eq_ignore_ascii_case(word))
+    };
+
+    [building, stair, room]
+        .into_iter()
+        .any(|part| is_code(part) || is_unreadable(part) || is_null(part))
         || is_area
         || !(1..LONG_ROOM).contains(&room.chars().count())
 }

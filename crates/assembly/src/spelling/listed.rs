@@ -89,9 +89,15 @@ fn read_number(room: &str) -> Option<&str> {
     (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(number)
 }
 
+/// Splits a room into its leading letters, and the rest without leading zeros.
+pub fn split_room(room: &str) -> (&str, &str) {
+    let rest = room.trim_start_matches(|character: char| character.is_ascii_alphabetic());
+    (room.strip_suffix(rest).unwrap_or_default(), rest.trim_start_matches('0'))
+}
+
 /// Whether two addresses in one building may be the same flat, because they differ at most in a
-/// stairwell that one of them omits.
+/// stairwell that one of them omits, and in leading zeros, as `B029` and `B29` do.
 pub fn may_be_same_door(one: &UnitAddress, other: &UnitAddress) -> bool {
-    one.room.trim_start_matches('0') == other.room.trim_start_matches('0')
+    split_room(&one.room) == split_room(&other.room)
         && (one.stair == other.stair || one.stair.is_empty() || other.stair.is_empty())
 }

@@ -35,8 +35,10 @@ pub(crate) fn phones(text: &str) -> (Vec<String>, bool) {
             (_, Some((first, second)), _) if runs.len() == 1 => {
                 found.extend([first.to_owned(), second.to_owned()]);
             }
-            // A number with masked digits is unusable.
-            (_, _, Some(number)) if !part.contains('*') => found.push(number),
+            // A number has lost digits if it is masked, or a spreadsheet wrote it as `1.39043E+10`.
+            (_, _, Some(number)) if !part.contains('*') && !part.to_lowercase().contains("e+") => {
+                found.push(number);
+            }
             _ => all_parsed = false,
         }
     }
@@ -115,6 +117,11 @@ fn phone(digits: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_number_that_a_spreadsheet_rounded_is_not_read() {
+        assert_eq!(phones("1.39043E+10"), (Vec::new(), false));
+    }
 
     #[test]
     fn splits_and_normalises_the_phone_numbers_in_a_cell() {

@@ -436,10 +436,15 @@ fn split_at_brackets(name: &str) -> Option<[&str; 2]> {
 }
 
 fn is_placeholder(bare: &str) -> bool {
-    let honorific = ["先生", "女士", "小姐", "某", "某某", "家", "阿姨"];
+    let honorific =
+        ["先生", "女士", "小姐", "某", "某某", "家", "阿姨", "太太", "师傅", "老师", "老板", "总"];
     let only_surname = honorific
         .iter()
         .any(|word| bare.strip_suffix(word).is_some_and(|rest| rest.chars().count() <= 1));
+    let nickname = bare.strip_prefix(['老', '小']).is_some_and(|rest| rest.chars().count() == 1);
+    let relative = ["妻子", "丈夫", "爱人", "儿子", "女儿", "之妻", "之子", "之女"]
+        .iter()
+        .any(|word| bare.strip_suffix(word).is_some_and(|owner| owner.chars().count() > 1));
     // The given name may be masked, as in `王XX` or `王**`.
     let stem = bare.trim_end_matches(['x', '×', '○', '◯', '*', '某']);
     let withheld = stem.len() < bare.len() && stem.chars().count() <= 1;
@@ -450,6 +455,8 @@ fn is_placeholder(bare: &str) -> bool {
 
     PLACEHOLDERS.contains(&bare)
         || only_surname
+        || nickname
+        || relative
         || withheld
         || bare.chars().count() == 1
         || (short && (digit || has_word(bare, &NON_NAME_WORDS)))

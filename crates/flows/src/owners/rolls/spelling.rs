@@ -169,7 +169,7 @@ fn check_none_is_kept_twice<'u>(
     kept: &[Unit],
 ) -> Result<()> {
     let to_key = |Unit { address, .. }: &Unit| {
-        (strip_zone(&address.building), address.room.trim_start_matches('0').to_owned())
+        (strip_zone(&address.building), listed::split_room(&address.room).1.to_owned())
     };
     let mut by_number: HashMap<_, Vec<&Unit>> = HashMap::new();
     for unit in kept {
