@@ -77,8 +77,19 @@ function translate({ code, detail }: Fault): string | undefined {
 /** Faults without a translation concern the file format, so their English text is kept for programmers. */
 const quoteEnglish = (english: string): Bilingual => bilingual(`内容的格式不对（程序原话：${english}）`, english);
 
+/** A fault in a record that is already in words. */
+export class Finding extends Error {
+  readonly said: Bilingual;
+
+  constructor(said: Bilingual) {
+    super(said.en);
+    this.said = said;
+  }
+}
+
 /** Describes anything that was thrown. Untrusted input can also exhaust the stack or the memory. */
 export function saidOf(error: unknown): Bilingual {
+  if (error instanceof Finding) return error.said;
   if (!(error instanceof Fault))
     return quoteEnglish(`cannot be read here (${error instanceof Error ? error.name : 'unknown'})`);
 

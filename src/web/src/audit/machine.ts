@@ -6,11 +6,14 @@ import type { ArchiveReport } from './archive/report.ts';
 import { isValid } from './archive/report.ts';
 import { ciphertextsOf } from '../crypto/election.ts';
 import { writeDisclosure } from './disclosure/json.ts';
+import { showInEdition } from './head-counts.ts';
 import { itemInForce, standingOf, type SignedItem } from './outcome/standing.ts';
 import { writeWeight } from './outcome/weight.ts';
 import { writeParticipation } from './record/annex.ts';
-import { itemJson } from './record/certificate.ts';
+import { itemJson, type FigureWriter } from './record/certificate.ts';
 import type { ItemResult } from './record/decide.ts';
+import { writePublicFigures } from './record/public/certificate.ts';
+import { writePublicParticipation } from './record/public/turnout.ts';
 import { writeRollTotals } from './record/roll.ts';
 import { isRecordValid, type RecordReport } from './record/report.ts';
 import { listAnnulled } from './record/rulings.ts';
@@ -85,12 +88,15 @@ function totals({ election, totals: own }: ArchiveReport): object | null {
 export function recordObject(file: string, report: RecordReport): object {
   const [people, area] = report.archives;
   const { election } = people;
+  const { edition, participation, areaBounds } = report;
+  const figures = edition === 'public' && areaBounds && participation ? writePublicFigures(areaBounds, participation.entitled) : undefined;
   const annulled = listAnnulled(report.rulings);
   const rulings = report.rulings.map(({ remedy, by, reason, time, supersededDigest }) => ({ remedy, by, reason, time, supersedes: supersededDigest }));
   return {
     format: 'yepiao/verify-record/v1',
     file,
     verdict: isRecordValid(report) ? 'valid' : 'invalid',
+    edition,
     stage: report.stage,
     election: election ? { name: election.parameters.name, uuid: election.parameters.uuid, fingerprint: election.phi } : null,
     log: {
@@ -99,11 +105,11 @@ export function recordObject(file: string, report: RecordReport): object {
       voids: report.voids,
       cancelled: report.cancelled ?? null,
       ...(report.losses.length > 0 && { losses: report.losses }),
-      ...(report.lostVotes && { lost_votes: { receipts: report.lostVotes.receipts, uncounted: writeWeight(report.lostVotes.uncounted) } }),
+      ...(report.lostVotes && { lost_votes: { receipts: report.lostVotes.receipts, uncounted: showInEdition(edition, writeWeight(report.lostVotes.uncounted)) } }),
       ...(report.envelopes && { envelopes: { ...report.envelopes, box: undefined } }),
     },
-    participation: report.participation ? writeParticipation(report.participation) : null,
-    items: report.items ? report.items.map(writeItem) : null,
+    participation: participation ? (edition === 'full' ? writeParticipation : writePublicParticipation)(participation) : null,
+    items: report.items ? report.items.map((item) => writeItem(item, figures)) : null,
     ...(annulled.length > 0 && { annulled }),
     ...(rulings.length > 0 && { rulings }),
     disclosure: report.disclosure ? writeDisclosure(report.disclosure) : null,
@@ -118,7 +124,7 @@ export function recordObject(file: string, report: RecordReport): object {
       failures,
       findings: findings.map((finding) => ({ file: finding.file, message: finding.said.en })),
     })),
-    archives: { people: archiveChecks(people.checks), area: archiveChecks(area.checks) },
+    archives: { people: archiveChecks(people.checks), area: area ? archiveChecks(area.checks) : null },
     files: Object.fromEntries([...report.digests].sort(([a], [b]) => (a < b ? -1 : 1))),
     against: null,
     checkpoint: null,
@@ -127,7 +133,7 @@ export function recordObject(file: string, report: RecordReport): object {
 }
 
 /** What has to be said beside a result. */
-function remarksObject({ remarks, opening }: RecordReport): object {
+function remarksObject({ remarks, opening, edition }: RecordReport): object {
   const { rules, parking, window: voting, uncosigned, levels, second } = remarks;
   return {
     rules: rules ?? null,
@@ -137,7 +143,7 @@ function remarksObject({ remarks, opening }: RecordReport): object {
       : null,
     uncosigned,
     made_by: opening?.credentials.madeBy ?? null,
-    levels: Object.fromEntries([...levels].map(([level, weight]) => [level, writeWeight(weight)])),
+    levels: Object.fromEntries([...levels].map(([level, weight]) => [level, showInEdition(edition, writeWeight(weight))])),
     second: second ? { silent: writeWeight(second.silent), items: second.items } : null,
   };
 }
@@ -149,8 +155,12 @@ function listLeaders(item: ItemResult): readonly number[] {
   return winner === undefined ? [] : [winner];
 }
 
-function writeItem(item: ItemResult): object {
+function writeItem(item: ItemResult, figures: FigureWriter | undefined): object {
   const leaders = listLeaders(item).map((position) => ({ position, name: item.options[position]?.name ?? '' }));
   const isAnnulled = item.isAnnulled === true;
-  return { ...itemInForce(itemJson(item) as unknown as SignedItem, isAnnulled), ...standingOf(item.readings.byRule.verdict, leaders, isAnnulled) };
+  return {
+    ...itemInForce(itemJson(item, figures) as unknown as SignedItem, isAnnulled),
+    ...standingOf(item.readings.byRule.verdict, leaders, isAnnulled),
+    area_check: item.areaCheck ?? 'verified',
+  };
 }

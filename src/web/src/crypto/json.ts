@@ -105,6 +105,11 @@ export class Reader {
     return typeof value === 'string' && !HALF.test(value) ? value : this.refuse('a text');
   }
 
+  /** The value as it is, for a caller that reads it later. */
+  json(): Json {
+    return this.value === undefined ? this.refuse('a value') : this.value;
+  }
+
   isNull(): boolean {
     return this.value === null;
   }

@@ -8,7 +8,7 @@ import { attempt } from '../audit/faults.ts';
 import { wholeNumber } from '../audit/json.ts';
 import { closingFaults, closingText, readClosing, type Closing } from '../audit/record/closing.ts';
 import type { Sums } from '../audit/record/report.ts';
-import { reducePairs, strongFault } from '../audit/record/strong.ts';
+import { reducePairs, strongFault, type Decryption } from '../audit/record/strong.ts';
 import { utf8 } from '../crypto/bytes.ts';
 import type { Ciphertext, CiphertextText } from '../crypto/elgamal.ts';
 import { decode, decodeMultiplied, encode, encodeAll, GENERATOR_BASE, type Point } from '../crypto/group.ts';
@@ -27,18 +27,17 @@ import { ParticipantError } from './trouble.ts';
 type Signature = Closing['signatures'][number];
 
 /** The statement to sign and the tallies to decrypt, taken from a verified record. */
-export interface ToDecrypt extends Pick<Sums, 'people' | 'area'> {
+export interface ToDecrypt extends Pick<Sums, 'people' | 'area' | 'needsPeopleProof'> {
   readonly statement: string;
   readonly trustees: Trustees;
   /** The verified signatures, sorted by trustee number. */
   readonly signatures: readonly Signature[];
 }
 
-export const toDecrypt = (statement: string, { trustees, people, area, closing }: Sums): ToDecrypt => ({
+export const toDecrypt = (statement: string, { trustees, closing, ...tallies }: Sums): ToDecrypt => ({
+  ...tallies,
   statement,
   trustees: Trustees.read(trustees).trustees,
-  people,
-  area,
   signatures: closing ? readClosing(closing).signatures : [],
 });
 
@@ -101,6 +100,8 @@ function proveFactor(x: Scalar, prefix: string, alpha: Point, random: Random): P
   return proofText({ challenge, response: reduce(w - x * challenge) });
 }
 
+const FAULTY_PROOF = 'the generated proofs failed verification';
+
 const mapRows = <T, U>(rows: Rows<T>, map: (entry: T) => U): U[][] => rows.map((row) => row.map(map));
 
 /** Returns the serialised partial decryptions of both tallies, with proofs. The caller must store the lock first. */
@@ -134,13 +135,25 @@ export function decryptSums(
 
   const people = decryptTally(peopleEvent, request.people);
   const area = decryptTally(areaEvent, request.area);
-  const decryption = { phi, owner, key, keyText, people, area };
-  const { prefix, alpha } = reducePairs(decryption, [...people.pairs, ...area.pairs]);
-  const strong = { owner, proof: proveFactor(x, prefix, alpha, random) };
 
   // Verify the proofs before sending them. A faulty proof and a correct one with the same nonce would reveal the key.
-  const isInvalid = [people, area].some(({ tally, share }) => 'zh' in checkShare(phi, key, keyText, tally, share));
-  if (isInvalid || strongFault(decryption, utf8(writeInOrder(strong))))
-    throw new Error('the generated proofs failed verification');
-  return writeInOrder({ statement, owner, people: people.share, area: area.share, strong });
+  if ([people, area].some(({ tally, share }) => 'zh' in checkShare(phi, key, keyText, tally, share)))
+    throw new Error(FAULTY_PROOF);
+
+  const proveStrongly = (decryption: Decryption, pairs: typeof people.pairs) => {
+    const { prefix, alpha } = reducePairs(decryption, pairs);
+    const strong = { owner, proof: proveFactor(x, prefix, alpha, random) };
+    if (strongFault(decryption, utf8(writeInOrder(strong)))) throw new Error(FAULTY_PROOF);
+    return strong;
+  };
+
+  const ofPeople = { phi, owner, key, keyText, people };
+  return writeInOrder({
+    statement,
+    owner,
+    people: people.share,
+    area: area.share,
+    strong: proveStrongly({ ...ofPeople, area }, [...people.pairs, ...area.pairs]),
+    ...(request.needsPeopleProof && { strong_people: proveStrongly(ofPeople, people.pairs) }),
+  });
 }

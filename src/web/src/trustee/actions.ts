@@ -84,6 +84,11 @@ function gatherSignatures(key: Key): void {
   state.count = { ...request, owner };
 }
 
+async function downloadRecord(): Promise<void> {
+  const from = link;
+  if (from) await guardMemory(() => record.fetch(from));
+}
+
 /** Checks everything received so far and sends any replies. It is safe to call repeatedly. */
 async function catchUp(): Promise<void> {
   const { key } = state;
@@ -96,7 +101,7 @@ async function catchUp(): Promise<void> {
   }
 
   const needsRecord = isCounting.value && step.value === 'check' && record.state.step === 'start';
-  if (link && needsRecord) await guardMemory(() => record.fetch());
+  if (needsRecord) await downloadRecord();
   gatherSignatures(key);
 
   // The signature has locked the key to this record, so there is nothing left to decide.
@@ -178,7 +183,7 @@ export const saveKey = (): Promise<void> =>
 
 export const confirmCertificates = (digest: string): Promise<void> => act(() => void (state.compared = digest));
 
-export const fetchRecord = (): Promise<void> => act(() => guardMemory(() => record.fetch()));
+export const fetchRecord = (): Promise<void> => act(downloadRecord);
 
 /**
  * Loads any files that a trustee receives. Online, only keys and checkpoints are accepted, since the service supplies

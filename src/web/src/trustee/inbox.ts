@@ -80,8 +80,8 @@ export async function recognizeFile(file: File): Promise<Received> {
     throw new ParticipantError(describeDamagedMessage(name));
   throw new ParticipantError(
     bilingual(
-      `不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名，record.zip 不要解压。`,
-      `${name} was not recognised. Check that it is the right file. Do not rename files or unzip record.zip.`,
+      `不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名，full-record.zip 不要解压。`,
+      `${name} was not recognised. Check that it is the right file. Do not rename files or unzip full-record.zip.`,
     ),
   );
 }

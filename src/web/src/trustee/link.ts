@@ -5,6 +5,7 @@ import { remember, remembered } from '../base/memory.ts';
 import type { Schema } from '../base/query.ts';
 import { bilingual } from '../i18n/text.ts';
 import { ParticipantError } from '../participants/trouble.ts';
+import { fetchFile } from '../verify/service.ts';
 import { boardOf, type Board } from './board.ts';
 
 type View = Schema<'TrusteeView'>;
@@ -58,6 +59,12 @@ export class Link {
     const count = await readPublic(`${this.#view.poll}/count`);
     if (count) this.pollIntervalMs = 2000;
     return boardOf(this.#view, count);
+  }
+
+  /** Downloads the full record. Returns undefined if that fails. */
+  fetchRecord(showProgress: (part: number) => void): Promise<Blob | undefined> {
+    const headers = { 'Yepiao-Secret': this.#secret };
+    return fetchFile('/api/v1/public/trustee/record', new AbortController().signal, showProgress, headers);
   }
 
   async sendMessage(step: number, message: string): Promise<void> {

@@ -5,13 +5,17 @@ import { task } from '../guide/task.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { toDecrypt } from '../participants/decrypt.ts';
 import { ParticipantError } from '../participants/trouble.ts';
-import { fetchRecord } from '../verify/service.ts';
 import { useSession } from '../verify/session.ts';
+import type { Link } from './link.ts';
 
-const NO_RECORD = bilingual('这不是选举档案 record.zip。', 'This is not the election record (record.zip).');
+const NO_RECORD = bilingual('这不是完整档案 full-record.zip。', 'This is not the full record (full-record.zip).');
+const PUBLIC_RECORD = bilingual(
+  '这是公开档案，里面没有各票的面积，不能用它签名。请向负责人要完整档案 full-record.zip，再放进来。',
+  'This is the public record, which lacks the areas that you must check before signing. Ask the chair for the full record (full-record.zip), and add that instead.',
+);
 const OTHER_ZIP = bilingual(
-  '这个压缩包不是选举档案。record.zip 要原样放进来，不要解压再压缩；别的压缩包请先解压，再选里面的文件。',
-  'This zip file is not the record. Add record.zip exactly as you received it, without unzipping it. For any other zip file, unzip it first and choose the files inside.',
+  '这个压缩包不是选举档案。full-record.zip 要原样放进来，不要解压再压缩；别的压缩包请先解压，再选里面的文件。',
+  'This zip file is not the record. Add full-record.zip exactly as you received it, without unzipping it. For any other zip file, unzip it first and choose the files inside.',
 );
 const CANCELLED = bilingual('这次表决已经取消，不开票。', 'The poll was cancelled, so there is nothing to decrypt.');
 const OTHER_POLL = bilingual('这是另一次表决的档案。', 'This is the record of another poll.');
@@ -56,6 +60,11 @@ export function useRecord(poll: () => string) {
     await audit.open([file]);
     if (audit.state.isOtherZip) throw new ParticipantError(OTHER_ZIP);
     throwProblem();
+    // The wrong download is no reason to raise the alarm, which an objection would do.
+    if (report.value?.edition === 'public' && !objection.value) {
+      audit.again();
+      throw new ParticipantError(PUBLIC_RECORD);
+    }
     if (report.value && checkpoints.length > 0) await audit.keep(checkpoints).then(throwProblem);
   }
 
@@ -69,14 +78,13 @@ export function useRecord(poll: () => string) {
       report.value?.statement && !objection.value ? toDecrypt(report.value.statement, report.value.sums) : undefined,
     ),
     check,
-    async fetch(): Promise<void> {
-      const showProgress = (percent: number): void =>
-        void (task.doing = bilingual(`正在下载档案：${percent}%`, `Fetching the record: ${percent}%`));
-      const record = await fetchRecord(poll(), new AbortController().signal, (part) =>
-        showProgress(Math.floor(100 * part)),
-      );
+    async fetch(link: Link): Promise<void> {
+      const record = await link.fetchRecord((part) => {
+        const percent = Math.floor(100 * part);
+        task.doing = bilingual(`正在下载档案：${percent}%`, `Fetching the record: ${percent}%`);
+      });
       if (!record) throw new ParticipantError(NOT_FETCHED);
-      await check(new File([record], 'record.zip'));
+      await check(new File([record], 'full-record.zip'));
     },
     hold(files: readonly File[]): Promise<void> {
       if (!report.value)

@@ -239,8 +239,8 @@ export const TEXTS = {
     'You can close this page now. Keep your key file and passphrase. After voting, come back through the staff console or your link.',
   ),
   readyOffline: bilingual(
-    '投票结束后，负责人会发来选举档案 record.zip（全部加密的选票都在里面）。到时再打开这一页，把它和钥匙文件放进来。',
-    'When voting ends, the chair will send you the election record (record.zip). Open this page again and add the record and your key file.',
+    '投票结束后，负责人会发来完整档案 full-record.zip（全部加密的选票都在里面）。到时再打开这一页，把它和钥匙文件放进来。',
+    'When voting ends, the chair will send you the full record (full-record.zip). Open this page again and add the record and your key file.',
   ),
   saveMade: bilingual('存下做好的钥匙文件（自己留着）', 'Save the finished key file (do not share it)'),
   counting: bilingual(
@@ -262,8 +262,8 @@ export const TEXTS = {
   ),
   check: bilingual('重新核对', 'Check again'),
   needRecord: bilingual(
-    '请放进负责人发来的选举档案，文件名是 record.zip。',
-    'Add the election record (record.zip) that the chair sent you.',
+    '请放进负责人发来的完整档案，文件名是 full-record.zip。',
+    'Add the full record (full-record.zip) that the chair sent you.',
   ),
   doNotSign: bilingual(
     '不要签名。请告诉其他保管人和街道、社区。',

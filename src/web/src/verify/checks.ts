@@ -26,7 +26,7 @@ function groupsOf(opened: Audited): CheckGroup[] {
   return [
     { checks: opened.report.checks, words: RECORD_CHECKS },
     { title: TEXTS.byPeople, checks: people.checks, words: ARCHIVE_CHECKS },
-    { title: TEXTS.byArea, checks: area.checks, words: ARCHIVE_CHECKS },
+    ...(area ? [{ title: TEXTS.byArea, checks: area.checks, words: ARCHIVE_CHECKS }] : []),
   ];
 }
 

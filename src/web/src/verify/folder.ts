@@ -2,8 +2,8 @@
 import type { UnpackedFile } from '../audit/input.ts';
 import { MAX_ENCLOSING_FOLDERS, MAX_ENTRIES } from '../audit/zip/paths.ts';
 
-/** Leaves room for `__MACOSX` above the enclosing folders, and for `list` or `strong` below them. */
-const MAX_DEPTH = MAX_ENCLOSING_FOLDERS + 2;
+/** Leaves room for `__MACOSX` above the enclosing folders, and for `list` or `exact/strong` below them. */
+const MAX_DEPTH = MAX_ENCLOSING_FOLDERS + 3;
 
 export interface Folder {
   readonly name: string;

@@ -2,7 +2,7 @@
 import { standingOf } from '../audit/outcome/standing.ts';
 import { STAGE_WORDS } from '../audit/archive/report.ts';
 import { compare } from '../audit/outcome/committee.ts';
-import type { Weight } from '../audit/outcome/weight.ts';
+import { ZERO, type Weight } from '../audit/outcome/weight.ts';
 import type { ChoiceResult, CommitteeResult, ItemResult } from '../audit/record/decide.ts';
 import { findReservation, RECORD_STAGE_WORDS } from '../audit/record/report.ts';
 import { CAUSES } from '../base/struck.ts';
@@ -75,11 +75,12 @@ function getOptionStatus(item: CommitteeResult, position: number): Bilingual {
   if (struck) return CAUSES[struck.cause] ?? STATUS_LABELS.noSeat;
   if (seated(item).includes(position)) return STATUS_LABELS.elected;
 
-  const lacksPeople = approvals[position]?.standing.people !== 'above';
-  const lacksArea = approvals[position]?.standing.area !== 'above';
-
-  if (lacksPeople) return lacksArea ? STATUS_LABELS.neither : STATUS_LABELS.people;
-  if (lacksArea) return STATUS_LABELS.area;
+  const approval = approvals[position];
+  if (approval?.standing.people !== 'above') {
+    const lacksArea = item.areaCheck === undefined && approval?.standing.area !== 'above';
+    return lacksArea ? STATUS_LABELS.neither : STATUS_LABELS.people;
+  }
+  if (!approval.carried) return STATUS_LABELS.area;
 
   if (verdict === 'too_few_elected') return STATUS_LABELS.noSeat;
   if (alternates.includes(position)) return STATUS_LABELS.alternate;
@@ -105,17 +106,25 @@ export function listOffers({ options, isAnnulled, readings: { byRule } }: Choice
 
 /** Sorts candidates by the poll's ranking rule, with the elected ones first. */
 export function rankCandidates(item: CommitteeResult): RankedCandidate[] {
-  const { tookPart } = item.readings.byRule;
-  return item.options
-    .map(({ name, both }, position) => ({
+  const { tookPart, elected, alternates } = item.readings.byRule;
+  const winners = seated(item);
+  const votesFor = (position: number): Weight => item.options[position]?.both ?? ZERO;
+
+  // Without areas, only the certificate knows the order of those who have a place.
+  const placed = item.areaCheck === undefined ? [] : [...elected, ...alternates];
+  const placeOf = (position: number): number => (placed.includes(position) ? placed.indexOf(position) : placed.length);
+
+  return [...item.options.entries()]
+    .sort(
+      ([one], [other]) =>
+        Number(winners.includes(other)) - Number(winners.includes(one)) ||
+        placeOf(one) - placeOf(other) ||
+        compare(item.committee.ranking, votesFor(one), votesFor(other), tookPart),
+    )
+    .map(([position, { name, both }]) => ({
       name,
       votes: both,
-      isElected: seated(item).includes(position),
+      isElected: winners.includes(position),
       standing: getOptionStatus(item, position),
-    }))
-    .sort(
-      (one, other) =>
-        Number(other.isElected) - Number(one.isElected) ||
-        compare(item.committee.ranking, one.votes, other.votes, tookPart),
-    );
+    }));
 }

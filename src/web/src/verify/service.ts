@@ -11,9 +11,6 @@ export const toEstatePath = (estate: string): string => `/api/v1/public/communit
 export const toEvidencePath = (address: EvidenceAddress): string =>
   toEstatePath(address.estate) + ('list' in address ? `/lists/${encodeURIComponent(address.list)}/evidence.zip` : `/board/${encodeURIComponent(address.entry)}/evidence`);
 
-export const fetchRecord = (poll: string, signal: AbortSignal, progress: (part: number) => void): Promise<Blob | undefined> =>
-  fetchFile(toRecordPath(poll), signal, progress);
-
 /** A record or an evidence file, or nothing; `progress` is told which part of it came, where its length is known. */
 export async function fetchFile(path: string, signal: AbortSignal, progress: (part: number) => void, headers: HeadersInit = {}): Promise<Blob | undefined> {
   const response = await get(path, signal, headers);

@@ -109,6 +109,19 @@ export async function auditPair(
   return [audits[0].close(readers[0], false), audits[1].close(readers[1], false)];
 }
 
+/** Like {@link auditPair}, for a public record, which has only the people's archive. It stands for both. */
+export async function auditAlone(
+  people: Input,
+  checker: Checker,
+  progress: OnProgress,
+  meanwhile: (people: Beginning, area: Beginning, bytes: number) => void,
+): Promise<[Audited, Audited]> {
+  const [reader, audit] = [new ArchiveReader(people), new Audit(checker)];
+  await readAll([[reader, audit]], progress, (bytes) => meanwhile(audit.beginning, audit.beginning, bytes));
+  const audited = audit.close(reader, false);
+  return [audited, audited];
+}
+
 /** A checker that is not asked again about points which it found good: both archives list the same credentials. */
 function rememberPoints(checker: Checker): Checker {
   const good = new Set<PointText>();

@@ -1,8 +1,8 @@
 /** The sentence for each kind of addendum. */
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { figures } from '../outcome/sentence.ts';
+import type { Edition } from '../head-counts.ts';
 import type { Addendum } from './addendum.ts';
-import { appendReason, formatCount, joinNames, toOneLine } from './phrases.ts';
+import { appendReason, formatCount, formatWeight, joinNames, toOneLine } from './phrases.ts';
 import type { Returned } from './returned.ts';
 
 const NOTICE_UNPROVEN = bilingual(
@@ -10,7 +10,7 @@ const NOTICE_UNPROVEN = bilingual(
   'Photos of the meeting notice were missing when voting began, so its time on the notice boards is unknown. The notice period is counted from online publication.',
 );
 
-function summarize(addendum: Addendum, { noun, measure, singular, capitalized }: Returned): Bilingual {
+function summarize(addendum: Addendum, { noun, measure, singular, capitalized }: Returned, edition: Edition): Bilingual {
   const names = joinNames('names' in addendum ? addendum.names : []);
   const count = 'count' in addendum ? addendum.count : 0;
 
@@ -44,15 +44,15 @@ function summarize(addendum: Addendum, { noun, measure, singular, capitalized }:
       );
     }
     case 'boxes_excluded': {
-      const uncounted = figures(addendum.uncounted);
-      const counted = figures(addendum.counted);
+      const uncounted = formatWeight(addendum.uncounted, edition);
+      const counted = formatWeight(addendum.counted, edition);
       return bilingual(
         `没有按时封箱的票箱里，没有计入的有 ${uncounted.zh}，更正封箱时间以前已经计入的有 ${counted.zh}。`,
         `Left out because a box was sealed late: ${uncounted.en}. Counted before its sealing time was corrected: ${counted.en}.`,
       );
     }
     case 'boxes_unsafe': {
-      const { zh, en } = figures(addendum.unreturned);
+      const { zh, en } = formatWeight(addendum.unreturned, edition);
       return bilingual(
         `不能排除票箱里少了${noun}。印了选票而没有收到的有 ${zh}。`,
         `${capitalized} could be missing from a box. Ballots issued and not received: ${en}.`,
@@ -93,7 +93,7 @@ function summarize(addendum: Addendum, { noun, measure, singular, capitalized }:
         `Log entries lost in a restore, which may include votes that were not cast again: ${count}.`,
       );
     case 'owners_omitted': {
-      const { zh, en } = figures(addendum.omitted);
+      const { zh, en } = formatWeight(addendum.omitted, edition);
       return bilingual(
         `有房屋在最新的名册上，却不在本次表决的名册上，最多涉及 ${zh}。这些房屋没有选票，也没有算进总数。`,
         `Some flats on the newest roll are missing from this poll’s roll, so they had no ballot and are not in the totals. This concerns at most ${en}.`,
@@ -122,5 +122,5 @@ function summarize(addendum: Addendum, { noun, measure, singular, capitalized }:
   }
 }
 
-export const describeAddendum = (addendum: Addendum, returned: Returned): Bilingual =>
-  toOneLine(summarize(addendum, returned));
+export const describeAddendum = (addendum: Addendum, returned: Returned, edition: Edition): Bilingual =>
+  toOneLine(summarize(addendum, returned, edition));

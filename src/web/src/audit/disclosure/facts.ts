@@ -7,6 +7,7 @@ import { add } from '../outcome/uncertainty.ts';
 import { equals, lessOf, readWeight, ZERO, type Weight } from '../outcome/weight.ts';
 import { covers, readAddendum, type Addendum } from './addendum.ts';
 import { readIncident, type Incident } from './incident.ts';
+import { readEarlyEnd, readPlaceWarning, type Warnings } from './warnings.ts';
 
 const TAG = 'yepiao/disclosure/v1 ';
 const ADDENDA_TAG = 'yepiao/addenda/v1 ';
@@ -37,7 +38,7 @@ export interface ShortPeriod {
   readonly reason: string;
 }
 
-export interface Facts {
+export interface Facts extends Warnings {
   readonly doubts: Readonly<Doubts>;
   readonly periods: readonly ShortPeriod[];
   readonly incidents: readonly Incident[];
@@ -47,7 +48,7 @@ export interface Facts {
   readonly stands: { readonly by: readonly string[]; readonly reason: string } | undefined;
   /** How many rulings have corrected the result. A record with fewer is out of date. */
   readonly corrections: number;
-  /** These have a log entry of their own, and are not part of a ruling. */
+  /** A ruling has no addenda, and none of the {@link Warnings}. */
   readonly addenda: readonly Addendum[];
 }
 
@@ -59,6 +60,8 @@ export const NO_FACTS: Facts = {
   stands: undefined,
   corrections: 0,
   addenda: [],
+  earlyEnd: undefined,
+  placeWarnings: [],
 };
 
 /** Whether a doubt can hold up a result. If unreturned papers could, any owner could delay it by keeping a ballot. */
@@ -91,21 +94,56 @@ function readPeriod(reader: Reader): ShortPeriod {
   };
 }
 
-export function readFacts(reader: Reader): Facts {
-  const fields = reader.fields(['corrections', 'doubts', 'miscount', 'periods'], ['incidents', 'stands']);
+const REQUIRED_FIELDS = ['corrections', 'doubts', 'miscount', 'periods'] as const;
+const OPTIONAL_FIELDS = ['incidents', 'stands'] as const;
+type FactFields = Record<(typeof REQUIRED_FIELDS)[number], Reader> &
+  Partial<Record<(typeof OPTIONAL_FIELDS)[number], Reader>>;
+
+function toFacts(fields: FactFields): Facts {
   const doubts = Object.entries(fields.doubts.fields([], DOUBTS));
   const stands = fields.stands?.fields(['by', 'reason']);
 
   return {
+    ...NO_FACTS,
     doubts: Object.fromEntries(doubts.map(([doubt, weight]) => [doubt, readWeight(weight)])),
     periods: fields.periods.list(readPeriod),
     incidents: fields.incidents?.list(readIncident) ?? [],
     miscount: fields.miscount.bool(),
     stands: stands && { by: stands.by.list((name) => name.text()), reason: stands.reason.text() },
     corrections: wholeNumber(fields.corrections),
-    addenda: [],
   };
 }
+
+/** Reads the facts of a ruling, or of a log entry in a record before version 4. */
+export const readFacts = (reader: Reader): Facts => toFacts(reader.fields(REQUIRED_FIELDS, OPTIONAL_FIELDS));
+
+/** An empty list is written by leaving its field out. */
+function readOptionalList<T>(reader: Reader | undefined, readItem: (item: Reader) => T): T[] {
+  const items = reader?.list(readItem) ?? [];
+  return reader && items.length === 0 ? reader.refuse('in its one form') : items;
+}
+
+function readKnownAddendum(reader: Reader): Addendum {
+  const addendum = readAddendum(reader);
+  return addendum.kind === 'unknown' ? reader.refuse('an addendum of a known kind') : addendum;
+}
+
+/** Reads the facts as version 4 states them: one object, with every field. */
+export function readStatement(reader: Reader): Facts {
+  const fields = reader.fields(REQUIRED_FIELDS, [...OPTIONAL_FIELDS, 'addenda', 'early_end', 'place_warnings']);
+  return {
+    ...toFacts(fields),
+    addenda: readOptionalList(fields.addenda, readKnownAddendum),
+    earlyEnd: fields.early_end && readEarlyEnd(fields.early_end),
+    placeWarnings: readOptionalList(fields.place_warnings, readPlaceWarning),
+  };
+}
+
+/** Whether an entry states facts as records before version 4 do. */
+export const hasFactsInReason = (entry: Entry): boolean =>
+  entry.type === 'state' &&
+  entry.state !== 'cancelled' &&
+  [TAG, ADDENDA_TAG].some((tag) => entry.reason?.startsWith(tag));
 
 /** Returns the `latest` facts, updated with whatever the next log entry states. Throws a `Fault` if that is malformed. */
 export function updateFacts(latest: Facts | undefined, entry: Entry): Facts | undefined {

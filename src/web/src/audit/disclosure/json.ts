@@ -1,4 +1,5 @@
 /** Writes a disclosure as `yepiao verify --json` does. */
+import { showInEdition } from '../head-counts.ts';
 import { writeWeight } from '../outcome/weight.ts';
 import { writeAddendum } from './addendum.ts';
 import { listDoubts, type Facts } from './facts.ts';
@@ -8,6 +9,8 @@ import type { Disclosure, ItemDisclosure } from './weigh.ts';
 const writeFacts = (facts: Facts): object => ({
   ...facts,
   addenda: undefined,
+  earlyEnd: undefined,
+  placeWarnings: undefined,
   doubts: Object.fromEntries(listDoubts(facts).map(({ doubt, weight }) => [doubt, writeWeight(weight)])),
   incidents: facts.incidents.length > 0 ? facts.incidents : undefined,
   periods: facts.periods.map(({ period, requiredDays, isWorkingDays, actualMs, reason }) => ({
@@ -40,12 +43,14 @@ const writeLine = ({ withFigures, ...line }: Line): object => ({
   with_figures: withFigures,
 });
 
-export const writeDisclosure = ({ isStated, facts, items, lines }: Disclosure): object => ({
+export const writeDisclosure = ({ isStated, edition, facts, items, lines }: Disclosure): object => ({
   stated: isStated,
   clean: isStated && findHighestLevel(lines) === 'fact',
   level: findHighestLevel(lines),
-  facts: writeFacts(facts),
-  addenda: facts.addenda.map(writeAddendum),
-  items: items.map(writeItem),
+  facts: showInEdition(edition, writeFacts(facts)),
+  addenda: showInEdition(edition, facts.addenda.map(writeAddendum)),
+  early_end: facts.earlyEnd,
+  place_warnings: facts.placeWarnings.length > 0 ? facts.placeWarnings : undefined,
+  items: showInEdition(edition, items.map(writeItem)),
   lines: lines.map(writeLine),
 });

@@ -13,6 +13,7 @@ export const RULES = {
   annulled: 'warning',
   miscount: 'warning',
   short_period: 'warning',
+  local_law: 'warning',
   could_change: 'warning',
   namesake_won: 'warning',
   staff_invited: 'warning',

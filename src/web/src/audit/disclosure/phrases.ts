@@ -1,5 +1,11 @@
 /** The phrases that a disclosure's sentences share. */
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import type { Edition } from '../head-counts.ts';
+import { describePeople, figures } from '../outcome/sentence.ts';
+import type { Weight } from '../outcome/weight.ts';
+
+export const formatWeight = (weight: Weight, edition: Edition): Bilingual =>
+  edition === 'full' ? figures(weight) : describePeople(weight.people);
 
 export const formatCount = (count: number, { zh, en }: Bilingual): Bilingual =>
   bilingual(`${count} ${zh}`, `${count} ${en}${count === 1 ? '' : 's'}`);

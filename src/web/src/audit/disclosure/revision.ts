@@ -4,6 +4,7 @@ import { equals, lessOf, ZERO, type Weight } from '../outcome/weight.ts';
 import { covers, type Addendum } from './addendum.ts';
 import { includeFacts, isBlocking, listDoubts, NO_FACTS, type Facts } from './facts.ts';
 import { weighOmitted } from './sums.ts';
+import { keepWarnings } from './warnings.ts';
 
 /** A later objection or receipt can only move a voter towards the start of one of these lists. */
 const ESCALATIONS = [
@@ -79,7 +80,7 @@ export function carryOver(later: Facts, earlier: Facts, ruled?: Facts): Facts {
     (one) => !AT_COUNT.includes(one.kind) || earlier.addenda.some((other) => covers(other, one)),
   );
   const facts = includeFacts(
-    { ...later, doubts, addenda, incidents: earlier.incidents },
+    { ...later, ...keepWarnings(later, earlier), doubts, addenda, incidents: earlier.incidents },
     { ...NO_FACTS, miscount: latest.miscount, addenda: earlier.addenda.flatMap(selectLasting) },
   );
 

@@ -1,6 +1,6 @@
 /** Puts a disclosure into the words that the service and `yepiao verify` use. */
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { figures } from '../outcome/sentence.ts';
+import type { Edition } from '../head-counts.ts';
 import { equals, ZERO, type Weight } from '../outcome/weight.ts';
 import type { ItemResult } from '../record/decide.ts';
 import { findAnnulledBy, type Ruling } from '../record/rulings.ts';
@@ -20,9 +20,10 @@ import { summarizeIncident } from './incident-sentences.ts';
 import { isUncountedEnvelope, type Incident } from './incident.ts';
 import type { Margin } from './item.ts';
 import { findHighestLevel, toLine, type Line, type Remark } from './levels.ts';
-import { appendReason, formatCount, joinNames } from './phrases.ts';
+import { appendReason, formatCount, formatWeight, joinNames } from './phrases.ts';
 import { nameReturned, type Returned } from './returned.ts';
 import { findExcludedBoxes, sumAll, weighOmitted } from './sums.ts';
+import { describeWarnings } from './warnings.ts';
 import type { CurrentResult, Disclosure, ItemDisclosure } from './weigh.ts';
 
 const CLEAN = bilingual(
@@ -109,9 +110,9 @@ function nameItems(positions: readonly number[] = []): Bilingual {
   return bilingual(`第 ${numbers.join('、')} 项`, `${numbers.length === 1 ? 'item' : 'items'} ${numbers.join(', ')}`);
 }
 
-function describeDoubt(doubt: Doubt, weight: Weight, returned: Returned): Bilingual {
+function describeDoubt(doubt: Doubt, weight: Weight, returned: Returned, edition: Edition): Bilingual {
   const name = nameDoubts(returned)[doubt];
-  const { zh, en } = figures(weight);
+  const { zh, en } = formatWeight(weight, edition);
   return bilingual(`${name.zh}：${zh}。`, `${name.en}: ${en}.`);
 }
 
@@ -142,10 +143,11 @@ function describePeriod({ period, requiredDays, isWorkingDays, actualMs, reason 
 export function describeFacts(facts: Facts): Bilingual[] {
   const returned = nameReturned(facts);
   return [
-    ...listDoubts(facts).map(({ doubt, weight }) => describeDoubt(doubt, weight, returned)),
+    ...listDoubts(facts).map(({ doubt, weight }) => describeDoubt(doubt, weight, returned, 'full')),
     ...facts.incidents.map((incident) => describeIncident(incident, returned)),
-    ...facts.addenda.map((addendum) => describeAddendum(addendum, returned)),
+    ...facts.addenda.map((addendum) => describeAddendum(addendum, returned, 'full')),
     ...facts.periods.map(describePeriod),
+    ...describeWarnings(facts),
   ];
 }
 
@@ -176,11 +178,11 @@ function describeStands({ by: names, reason }: NonNullable<Facts['stands']>): Bi
   return appendReason(bilingual(`${by.zh}决定维持结果。`, `${by.en} ruled that the result stands.`), reason);
 }
 
-function describeMargin(margin: Margin, { type, options }: ItemResult): Bilingual {
-  const tookPart = figures(margin.tookPart);
-  const quorum = figures(margin.quorum);
-  const votes = figures(margin.votes);
-  const majority = figures(margin.majority);
+function describeMargin(margin: Margin, { type, options }: ItemResult, edition: Edition): Bilingual {
+  const tookPart = formatWeight(margin.tookPart, edition);
+  const quorum = formatWeight(margin.quorum, edition);
+  const votes = formatWeight(margin.votes, edition);
+  const majority = formatWeight(margin.majority, edition);
   const option = type === 'matter' ? undefined : options[margin.option];
   const name = option ? bilingual(option.name, option.name) : bilingual('“同意”', 'The proposal');
 
@@ -191,7 +193,7 @@ function describeMargin(margin: Margin, { type, options }: ItemResult): Bilingua
   const rival = margin.rival === undefined ? undefined : options[margin.rival];
   if (!rival) return summary;
 
-  const { zh, en } = figures(rival.both);
+  const { zh, en } = formatWeight(rival.both, edition);
   return bilingual(
     `${summary.zh}下一名${rival.name}得到 ${zh}。`,
     `${summary.en} The next candidate, ${rival.name}, has those of ${en}.`,
@@ -221,6 +223,7 @@ function describeItem(
   result: ItemResult,
   facts: Facts,
   { entitled, tookPart }: CurrentResult['participation'],
+  edition: Edition,
 ): Line[] {
   if (item.isAnnulled) return [toLine('annulled', ANSWERS.annulled)];
 
@@ -245,7 +248,7 @@ function describeItem(
   }
 
   if (item.dependsOnInvalid) lines.push(toLine('depends_on_invalid', ANSWERS.dependsOnInvalid));
-  if (lines.length > 0) lines.push(toLine('explanation', describeMargin(item.margin, result)));
+  if (lines.length > 0) lines.push(toLine('explanation', describeMargin(item.margin, result, edition)));
   return lines;
 }
 
@@ -274,7 +277,7 @@ function classifyAddendum(addendum: Addendum, { items }: CurrentResult): Remark 
 }
 
 export function describeDisclosure(
-  { isStated, facts, items }: Omit<Disclosure, 'lines'>,
+  { isStated, edition, facts, items }: Omit<Disclosure, 'lines'>,
   result: CurrentResult,
 ): Line[] {
   const { rulings, participation } = result;
@@ -289,20 +292,21 @@ export function describeDisclosure(
   if (facts.miscount) addLine('miscount', MISCOUNT);
 
   const returned = nameReturned(facts);
-  for (const { doubt, weight } of listDoubts(facts)) addLine(doubt, describeDoubt(doubt, weight, returned));
+  for (const { doubt, weight } of listDoubts(facts)) addLine(doubt, describeDoubt(doubt, weight, returned, edition));
   for (const incident of facts.incidents) addLine(incident.kind, describeIncident(incident, returned));
   for (const addendum of facts.addenda)
-    addLine(classifyAddendum(addendum, result), describeAddendum(addendum, returned));
+    addLine(classifyAddendum(addendum, result), describeAddendum(addendum, returned, edition));
   for (const period of facts.periods) addLine('short_period', describePeriod(period));
   if (facts.periods.length > 0) addLine('explanation', COURT);
 
   for (const [position, item] of items.entries()) {
     const number = nth(position);
-    for (const line of describeItem(item, result.items[position] as ItemResult, facts, participation)) {
+    for (const line of describeItem(item, result.items[position] as ItemResult, facts, participation, edition)) {
       lines.push({ ...line, ...at(`第 ${number} 项`, `Item ${number}`, line), item: position });
     }
   }
   if (facts.stands) addLine('ruling', describeStands(facts.stands));
+  lines.push(...describeWarnings(facts));
 
   if (!isStated) {
     addLine('not_stated', NOT_STATED);

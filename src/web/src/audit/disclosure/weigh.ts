@@ -1,4 +1,5 @@
 /** Says whether uncounted ballots, disputed ballots or shortened periods could change a result. */
+import type { Edition } from '../head-counts.ts';
 import type { Ranking } from '../outcome/committee.ts';
 import { add } from '../outcome/uncertainty.ts';
 import { equals, lessOf, ZERO } from '../outcome/weight.ts';
@@ -19,13 +20,23 @@ export interface CurrentResult {
   readonly rulings: readonly Ruling[];
 }
 
-export interface ItemDisclosure {
+/** The part of an item's disclosure that cannot be worked out without exact areas. */
+export interface Effect {
   /** Whether all doubts together could change the outcome. */
   readonly couldChange: boolean;
   /** Whether the blocking doubts alone could change it. */
   readonly isContested: boolean;
   /** Whether a shortened period may have kept enough owners from voting to change it. */
   readonly nonVotersCouldChange: boolean;
+}
+
+/** The service's word on what some facts, in head counts, mean for each item. */
+export interface Attested {
+  readonly facts: Facts;
+  readonly effects: readonly Effect[];
+}
+
+export interface ItemDisclosure extends Effect {
   readonly dependsOnInvalid: boolean;
   readonly isAnnulled: boolean;
   readonly margin: Margin;
@@ -34,12 +45,16 @@ export interface ItemDisclosure {
 export interface Disclosure {
   /** False for an older record, which states no facts and shows only voided and lost ballots. */
   readonly isStated: boolean;
+  /** In the public edition, the facts and margins give every voter an area of 1, which is never shown. */
+  readonly edition: Edition;
   readonly facts: Facts;
   readonly items: readonly ItemDisclosure[];
   readonly lines: readonly Line[];
+  /** The public edition, if this is the full one of a record of version 4. */
+  readonly inHeadCounts?: Disclosure;
 }
 
-export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolean): Disclosure {
+export function weighItems(result: CurrentResult, facts: Facts): ItemDisclosure[] {
   const nonVoters = lessOf(result.participation.entitled, result.participation.tookPart);
   const all = toDisputed(sumAll(facts, result.participation.entitled), nonVoters);
   const blocking = toDisputed(sumBlocking(facts, result.participation.entitled), nonVoters);
@@ -48,7 +63,7 @@ export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolea
   const omitted = weighOmitted(facts);
   const annulled = listAnnulled(result.rulings);
 
-  const items = result.items.map(
+  return result.items.map(
     (item, position): ItemDisclosure => ({
       couldChange: couldChange(item, all, omitted.all),
       isContested: couldChange(item, blocking, omitted.upheld),
@@ -58,7 +73,31 @@ export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolea
       margin: measureMargin(item, result.ranking),
     }),
   );
+}
 
-  const weighed = { isStated, facts, items };
+/** Head counts cannot show that an outcome is safe from anything that the service left out. */
+function listEffects({ facts: signed, effects }: Attested, facts: Facts, { entitled, tookPart }: Participation): Effect[] {
+  const sums = sumAll(facts, entitled);
+  const signedSums = sumAll(signed, entitled);
+  const hasMoreDoubts =
+    !equals(sums.counted, signedSums.counted) ||
+    !equals(sums.uncounted, signedSums.uncounted) ||
+    !equals(weighOmitted(facts).all, weighOmitted(signed).all);
+  const areNonVotersUnweighed =
+    !equals(tookPart, entitled) && mayHaveLoweredTurnout(facts) && (hasMoreDoubts || !mayHaveLoweredTurnout(signed));
+
+  return effects.map((effect) => ({
+    couldChange: effect.couldChange || hasMoreDoubts,
+    isContested: effect.isContested,
+    nonVotersCouldChange: effect.nonVotersCouldChange || areNonVotersUnweighed,
+  }));
+}
+
+/** Pass `attested` if the result and the facts have only head counts. */
+export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolean, attested?: Attested): Disclosure {
+  const effects = attested ? listEffects(attested, facts, result.participation) : [];
+  const items = weighItems(result, facts).map((item, position) => ({ ...item, ...effects[position] }));
+
+  const weighed = { isStated, edition: attested ? 'public' : 'full', facts, items } as const;
   return { ...weighed, lines: describeDisclosure(weighed, result) };
 }

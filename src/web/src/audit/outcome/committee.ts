@@ -109,20 +109,27 @@ export function compare(ranking: Ranking, a: Weight, b: Weight, own: Weight): nu
   }
 }
 
+/** The part of a reading that says who gets which place. */
+export type Seating = Pick<CommitteeReading, 'elected' | 'alternates' | 'ties' | 'verdict'>;
+
 function seat(
-  { seats: all, least, alternates: most, ranking }: Committee,
+  committee: Committee,
   favour: readonly Weight[],
   approvals: readonly Approval[],
   own: Weight,
   struck: readonly number[],
-): Pick<CommitteeReading, 'elected' | 'alternates' | 'ties' | 'verdict'> {
-  const order = (a: number, b: number): number => compare(ranking, favour[a] as Weight, favour[b] as Weight, own);
+): Seating {
+  const order = (a: number, b: number): number => compare(committee.ranking, favour[a] as Weight, favour[b] as Weight, own);
   const passed = [...favour.keys()].filter((candidate) => approvals[candidate]?.carried && !struck.includes(candidate));
   passed.sort((a, b) => order(a, b) || a - b);
+  return fillSeats(committee, groups(passed, (a, b) => order(a, b) === 0));
+}
 
+/** Fills the places from groups of qualified candidates with equal rank, best first. */
+export function fillSeats({ seats: all, least, alternates: most }: Committee, ranked: readonly (readonly number[])[]): Seating {
   const [elected, alternates, ties]: [number[], number[], Tie[]] = [[], [], []];
   let [seats, places] = [all, most];
-  for (const equal of groups(passed, (a, b) => order(a, b) === 0)) {
+  for (const equal of ranked) {
     const seated = Math.min(equal.length, seats);
     const standing = Math.min(equal.length - seated, places);
     seats -= seated;

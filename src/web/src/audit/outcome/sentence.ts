@@ -7,12 +7,13 @@ import type { MatterReading } from './matter.ts';
 import type { BlankRule } from './turnout.ts';
 import { squareMetres, type Weight } from './weight.ts';
 
+export const describePeople = (people: bigint): Said => said(`${people} 人`, `${people} ${people === 1n ? 'owner' : 'owners'}`);
+
 /** `489 人、面积 41523.45 ㎡`. */
-export const figures = ({ people, area }: Weight): Said =>
-  said(
-    `${people} 人、面积 ${squareMetres(area)} ㎡`,
-    `${people} ${people === 1n ? 'owner' : 'owners'} with ${squareMetres(area)} m²`,
-  );
+export function figures({ people, area }: Weight): Said {
+  const { zh, en } = describePeople(people);
+  return said(`${zh}、面积 ${squareMetres(area)} ㎡`, `${en} with ${squareMetres(area)} m²`);
+}
 
 /** Both counts to one figure. */
 function both(standing: Both<Standing>, words: Readonly<Record<Standing, Said>>): Said {
@@ -44,7 +45,7 @@ const OF_MAJORITY: Readonly<Record<Majority, Readonly<Record<Standing, Said>>>> 
 const isNobody = ({ people, area }: Weight): boolean => people === 0n && area === 0n;
 
 /** What became of something about which nobody voted. Fractions of nobody would say that every majority was reached. */
-const nobody = (about: string): Said =>
+export const nobody = (about: string): Said =>
   said(
     `${about}：无人参加表决，未形成有效决定（民法典第二百七十八条）。`,
     `${about}: nobody took part, no effective decision (Civil Code, article 278).`,
@@ -99,22 +100,28 @@ function matterInFigures(title: string, majority: Majority, favour: Weight, read
   );
 }
 
-/** What became of a choice, then the votes for each offer. `names` and `votes` are those of all answers. */
-export function choiceSentences(title: string, majority: Majority, names: readonly string[], votes: readonly Weight[], reading: ChoiceReading): Said[] {
-  const { tookPart, approvals, winner, runOff } = reading;
-  if (isNobody(tookPart)) return [nobody(title)];
+/** The outcome of a choice, in either edition. `against` and `bothExceedHalf` describe the votes for none of the offers. */
+export function choiceSentence(title: string, names: readonly string[], reading: ChoiceReading, against: Said, bothExceedHalf: Said): Said {
+  const { winner, runOff } = reading;
   const quote = (offer = 0): string => `“${names[offer] ?? ''}”`;
-  const against = figures(votes[approvals.length] as Weight);
   const verdict = {
     too_few_took_part: said('未达参与比例，未形成有效决定', 'too few took part, no effective decision'),
     carried: said(`选定${quote(winner)}`, `${quote(winner)} is chosen`),
-    rejected: said(`${against.zh}选择“都不同意”，都过半数，各方案均未通过`, `${against.en} chose none of them, both more than half: all offers are rejected`),
+    rejected: said(`${against.zh}选择“都不同意”，${bothExceedHalf.zh}，各方案均未通过`, `${against.en} chose none of them, ${bothExceedHalf.en}: all offers are rejected`),
     no_decision: said('没有一个方案的人数和面积都达到所需的多数，未形成有效决定', 'no offer has the majority of both people and area, no effective decision'),
   }[reading.verdict];
   const leaders = runOff.map(quote);
   const next = leaders.length > 0 ? said(`可以就${leaders.join('、')}再次表决。`, ` A run-off may be held among ${leaders.join(', ')}.`) : said('', '');
+  return said(`${title}：${verdict.zh}（民法典第二百七十八条）。${next.zh}`, `${title}: ${verdict.en} (Civil Code, article 278).${next.en}`);
+}
+
+/** What became of a choice, then the votes for each offer. `names` and `votes` are those of all answers. */
+export function choiceSentences(title: string, majority: Majority, names: readonly string[], votes: readonly Weight[], reading: ChoiceReading): Said[] {
+  const { tookPart, approvals } = reading;
+  if (isNobody(tookPart)) return [nobody(title)];
+  const quote = (offer: number): string => `“${names[offer] ?? ''}”`;
   return [
-    said(`${title}：${verdict.zh}（民法典第二百七十八条）。${next.zh}`, `${title}: ${verdict.en} (Civil Code, article 278).${next.en}`),
+    choiceSentence(title, names, reading, figures(votes[approvals.length] as Weight), said('都过半数', 'both more than half')),
     ...approvals.map((approval, offer) => {
       const [own, standing] = [figures(votes[offer] as Weight), both(approval.standing, OF_MAJORITY[majority])];
       return said(`${quote(offer)}得到 ${own.zh}同意，${standing.zh}。`, `${quote(offer)}: ${own.en} in favour, ${standing.en} of those who took part.`);
@@ -148,7 +155,7 @@ export const SENTENCES: Sentences = {
 /** Those of certificates of the first release: they had figures even if nobody took part. */
 export const FIRST_SENTENCES: Sentences = { participation: participationInFigures, matter: matterInFigures, candidate: candidateSentence };
 
-function placeOf({ verdict, elected, alternates, ties }: CommitteeReading, candidate: number, carried: boolean): Said {
+export function placeOf({ verdict, elected, alternates, ties }: CommitteeReading, candidate: number, carried: boolean): Said {
   const tie = ties.find(({ candidates }) => candidates.includes(candidate));
   if (verdict === 'too_few_took_part') return said('未达参与比例，未形成有效决定', 'too few took part, no effective decision');
   if (elected.includes(candidate)) return said('当选', 'elected');
@@ -166,6 +173,11 @@ const STRUCK = {
   died: said('已去世', 'has died'),
 } as const;
 
+export function describeStrike({ cause, reason }: { cause: keyof typeof STRUCK; reason: string | undefined }): Said {
+  const [zh, en] = reason === undefined ? ['', ''] : [`（${reason}）`, ` (${reason})`];
+  return said(`${STRUCK[cause].zh}，不能当选${zh}`, `${STRUCK[cause].en} and gets no seat${en}`);
+}
+
 /** What became of a candidate who was struck off. */
 export function struckSentence(
   { name, candidate, cause, reason }: { name: string; candidate: number; cause: keyof typeof STRUCK; reason: string | undefined },
@@ -174,11 +186,10 @@ export function struckSentence(
 ): Said {
   const approval = reading.approvals[candidate];
   if (!approval) return said('', '');
-  const [votes, standing, why] = [figures(favour), both(approval.standing, OF_MAJORITY.ordinary), STRUCK[cause]];
-  const [zh, en] = reason === undefined ? ['', ''] : [`（${reason}）`, ` (${reason})`];
+  const [votes, standing, why] = [figures(favour), both(approval.standing, OF_MAJORITY.ordinary), describeStrike({ cause, reason })];
   return said(
-    `${name}得到 ${votes.zh}同意，${standing.zh}；${why.zh}，不能当选${zh}。`,
-    `${name}: ${votes.en} in favour, ${standing.en} of those who took part; ${why.en} and gets no seat${en}.`,
+    `${name}得到 ${votes.zh}同意，${standing.zh}；${why.zh}。`,
+    `${name}: ${votes.en} in favour, ${standing.en} of those who took part; ${why.en}.`,
   );
 }
 

@@ -52,9 +52,15 @@ function line(reader: Reader): Line {
   };
 }
 
+/** Version 4 keeps the witnesses apart, because a canvasser's name points to a building. */
+type Witnesses = 'inline' | 'apart';
+
 /** What is wrong with a line by itself. */
-function lineProblem({ time, level, channel, attestedBy }: Line): Said | undefined {
+export function lineProblem({ time, level, channel, attestedBy }: Line, witnesses: Witnesses = 'inline'): Said | undefined {
   if (minute(time) !== time) return said('时间没有取整到分钟', 'time: not a whole minute');
+  if (witnesses === 'apart') {
+    return attestedBy.length > 0 ? said('这种格式的档案不在这里写见证人', 'attested_by: not allowed in a record of this format') : undefined;
+  }
   if ((level === 'witness' || channel === 'assisted') && attestedBy.length === 0) {
     return said('没有写见证人或协助人', 'attested_by: at least one name is required');
   }
@@ -69,7 +75,7 @@ function lineProblem({ time, level, channel, attestedBy }: Line): Said | undefin
 }
 
 /** Reads `ballots.jsonl`. The first fault ends it. */
-export function readAnnex(bytes: Uint8Array): { readonly value: readonly Line[] } | { readonly fault: Said } {
+export function readAnnex(bytes: Uint8Array, witnesses: Witnesses = 'inline'): { readonly value: readonly Line[] } | { readonly fault: Said } {
   const lines: Line[] = [];
   for (let from = 0, number = 1; from < bytes.length; number += 1) {
     const fault = ({ zh, en }: Said): { fault: Said } => ({ fault: said(`第 ${number} 行：${zh}`, `line ${number}: ${en}`) });
@@ -79,7 +85,7 @@ export function readAnnex(bytes: Uint8Array): { readonly value: readonly Line[] 
     if (feed < 0) return fault(said('没有换行结尾', 'does not end with a line feed'));
     const read = attempt(() => readCanonical(bytes.subarray(from, end), line));
     if (read.fault) return fault(read.fault);
-    const problem = lineProblem(read.value);
+    const problem = lineProblem(read.value, witnesses);
     if (problem) return fault(problem);
     const { index } = read.value;
     const last = lines[lines.length - 1];

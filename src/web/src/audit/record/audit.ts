@@ -5,26 +5,31 @@
  * are read piece by piece: the log, both archives side by side (their ballots are checked once for both), and beside them the logged
  * ballots, from which both archives are written again and compared.
  *
+ * A public record goes through the same checks, with an area of 1 for every voter.
+ *
  * The checks stand in `setup.ts`, `votes.ts`, `rebuild.ts` and `count.ts`, in the order of the files of these names in
  * crates/election/src/record/audit, so that the two programs can be read side by side.
  */
-import { auditPair, type Audited, type OnProgress } from '../archive/audit.ts';
+import { auditAlone, auditPair, type Audited, type Beginning, type OnProgress } from '../archive/audit.ts';
 import type { Stage } from '../archive/report.ts';
 import type { Checker } from '../checker.ts';
 import { NO_FACTS } from '../disclosure/facts.ts';
+import { hasSignedBallots } from '../disclosure/returned.ts';
 import { encodeTally } from '../election/tally.ts';
 import { attempt } from '../faults.ts';
+import type { Edition } from '../head-counts.ts';
 import { EMPTY, type Source } from '../input.ts';
 import type { DigestText } from '../json.ts';
+import { toAreaBounds } from '../outcome/area-bounds.ts';
 import { Trays, type RecordFinding } from '../report.ts';
 import { said, shown, type Said } from '../said.ts';
 import type { Container } from '../zip/container.ts';
 import type { EntryStream } from '../zip/entry.ts';
 import { RECORD_ORDER, type RecordCheck } from './checks.ts';
-import { statementOf } from './closing.ts';
-import { checkClosing, checkOutcome, checkStrong } from './count.ts';
+import { checkClosing, checkOutcome, checkStrong, expectedStatement } from './count.ts';
 import { discloseRecord, findProvenFacts } from './disclosure.ts';
-import { ALWAYS, AREA, CAST, CERTIFICATE, CLOSING, isLong, LOG, MANIFEST, PAPER, PEOPLE, RULINGS, strongOwner } from './files.ts';
+import { checkDocumentsAreNamed, ExactDocuments, findEdition, loadRulings } from './editions.ts';
+import { ALWAYS, APPROVALS, AREA, CAST, CERTIFICATE, CLOSING, DOCUMENTS, exactStrongOwner, isLong, LOG, MANIFEST, PAPER, PEOPLE, RULINGS, strongOwner, SUPPLEMENT } from './files.ts';
 import { counting, isStateAtLeast, type History } from './log.ts';
 import { readManifest } from './manifest.ts';
 import type { Loss } from './losses.ts';
@@ -32,6 +37,7 @@ import { findLostEntries } from './lost-entries.ts';
 import { checkLostReceipts, type LostVotes } from './lost.ts';
 import type { Opening } from './opening.ts';
 import type { Package } from './package.ts';
+import type { PublicTurnout } from './public/turnout.ts';
 import { openContainer, type NotARecord } from './reader.ts';
 import { Rebuild } from './rebuild.ts';
 import { labelExtent } from './agenda.ts';
@@ -39,11 +45,11 @@ import { NO_REMARKS, remarksOf } from './remarks.ts';
 import { isStageAtLeast, type RecordReport, type RecordStage } from './report.ts';
 import type { MaskedRoll } from './roll.ts';
 import type { Rules } from './rules.ts';
-import { readRulings, type Ruling } from './rulings.ts';
+import type { Ruling } from './rulings.ts';
 import { checkOpening, readSetup } from './setup.ts';
 import { checkEnvelopes } from './envelopes.ts';
 import { checkStrikes } from './strikes.ts';
-import { checkSupplement } from './supplement.ts';
+import { checkEffects, checkSupplement } from './supplement.ts';
 import { checkAnnex, checkCheckpoint, checkListed, checkPair, checkPaper, readLog } from './votes.ts';
 
 /** Audits a record, or says why the file is none. `progress` is told how many bytes were read, of about `recordSize`. */
@@ -52,7 +58,9 @@ export async function auditRecord(source: Source, checker: Checker, progress: On
   if (typeof container === 'string') return container;
   const work = new Work(container);
   work.load();
+  findEdition(work);
   const setup = readSetup(work);
+  loadRulings(work, setup);
   const history = readLog(work, setup);
   progress({ bytes: work.read, ballots: 0 });
 
@@ -61,13 +69,11 @@ export async function auditRecord(source: Source, checker: Checker, progress: On
   const rebuild = new Rebuild(work, history);
   // The logged ballots keep pace with the archives, so that they are read while the checkers are busy.
   const pace = container.size(CAST) / (container.size(PEOPLE) + container.size(AREA) || 1);
-  const sides = await auditPair(
-    people ?? EMPTY,
-    area ?? EMPTY,
-    checker,
-    ({ bytes, ballots }) => progress({ bytes: before + Math.round(bytes * (1 + pace)), ballots }),
-    (first, second, bytes) => rebuild.advance(first, second, bytes * pace),
-  );
+  const onProgress: OnProgress = ({ bytes, ballots }) => progress({ bytes: before + Math.round(bytes * (1 + pace)), ballots });
+  const meanwhile = (first: Beginning, second: Beginning, bytes: number): void => rebuild.advance(first, second, bytes * pace);
+  const sides = await (work.edition === 'full'
+    ? auditPair(people ?? EMPTY, area ?? EMPTY, checker, onProgress, meanwhile)
+    : auditAlone(people ?? EMPTY, checker, onProgress, meanwhile));
   work.finish(PEOPLE, people);
   work.finish(AREA, area);
 
@@ -80,7 +86,7 @@ export async function auditRecord(source: Source, checker: Checker, progress: On
   return { ...report, disclosure: discloseRecord(report) };
 }
 
-/** Both archives. */
+/** Both archives. In a public record, the people's archive stands for both. */
 export type Sides = readonly [people: Audited, area: Audited];
 
 const rank = (stage: Stage): number => ['nothing', 'open', 'closed', 'tallied', 'decrypting', 'result'].indexOf(stage);
@@ -106,7 +112,20 @@ export class Work {
   /** What the log says that it lost. */
   readonly losses: Loss[] = [];
   readonly lostReceipts: { readonly index: number; readonly credential: string }[] = [];
+  /** Whether the record has version 4. */
+  hasEditions = false;
+  edition: Edition = 'full';
+  /** The digests of the files that a public record leaves out. */
+  withheld: ReadonlyMap<string, DigestText> = new Map();
+  documents = new ExactDocuments();
+  /** The rulings, with their exact documents if the record has them. */
   rulings: readonly Ruling[] = [];
+  /** The rulings as `rulings.jsonl` has them. */
+  writtenRulings: readonly Ruling[] = [];
+  /** The current certificate with its areas. */
+  exactCertificate: Uint8Array | undefined;
+  /** The checked `turnout.json` of version 4. */
+  turnout: PublicTurnout | undefined;
   /** Bytes read so far. */
   read = 0;
 
@@ -133,7 +152,6 @@ export class Work {
       this.files.set(name, stream.takeAll());
       this.finish(name, stream);
     }
-    this.rulings = this.take('certificate', RULINGS, readRulings) ?? [];
   }
 
   /** Reads a file to its end, and notes its digest and what is wrong with it in the container. */
@@ -171,6 +189,7 @@ function checkManifest(work: Work): void {
   if (!manifest) return;
   work.trays.examine('manifest', manifest.size);
   for (const [name, own] of manifest) {
+    if (work.withheld.has(name)) continue;
     if (!work.container.lists(name) || name === MANIFEST) {
       const file = shown(name);
       work.fail('manifest', MANIFEST, said(`清单上的 ${file} 不在`, `lists ${file}, which is missing`));
@@ -203,7 +222,7 @@ function stageOf(work: Work, history: History | undefined, sides: Sides): Record
 function checkFiles(work: Work, stage: RecordStage, isCounted: boolean): void {
   work.trays.examine('files', work.container.names.length);
   const check = (name: string, due: boolean): void => {
-    const there = work.container.lists(name);
+    const there = work.container.lists(name) || work.withheld.has(name);
     if (!there && due) work.missing('files', name);
     if (there && !due) work.fail('files', name, said('这个阶段不该有这个文件', 'must not be present at this stage'));
   };
@@ -211,6 +230,10 @@ function checkFiles(work: Work, stage: RecordStage, isCounted: boolean): void {
   if (stage !== 'counted') check(RULINGS, false);
   check(CLOSING, isStageAtLeast(stage, 'signed'));
   check(CERTIFICATE, isStageAtLeast(stage, 'counted'));
+  check(SUPPLEMENT, work.hasEditions && stage === 'counted');
+  check(APPROVALS, work.hasEditions);
+  check(DOCUMENTS, work.hasEditions && isCounted);
+  for (const name of work.container.names) if (!work.hasEditions && exactStrongOwner(name) !== undefined) check(name, false);
 }
 
 /** A poll that was cancelled has no result, and nobody signs anything for one. */
@@ -237,34 +260,44 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
   checkManifest(work);
   checkCancelled(work, history, sides);
   const supplement = checkSupplement(work, setup, history?.facts);
-  // The latest facts decide whether a tally sheet is declared to be misdated.
-  const declared = history && { ...history, facts: supplement?.facts ?? history.facts };
+  const latest = supplement?.facts ?? history?.facts;
+  // Before version 4, the latest facts could declare a tally sheet to be misdated.
+  const declared = history && { ...history, facts: work.hasEditions ? undefined : latest };
   const sheet = checkPaper(work, setup, declared, sides);
   const { lines, participation } = checkAnnex(work, setup, history, sides);
-  const statement = expectedStatement(history, sides);
+  const statement = expectedStatement(work, history, sides);
   const signed = checkClosing(work, statement, sides);
   checkStrong(work, sides);
   const strikes = checkStrikes(work, setup, history);
   const envelopes = checkEnvelopes(work, setup, history);
   const count = checkOutcome(work, setup, declared, sides, sheet, participation, strikes);
-  const items = count?.items;
-  const cosigned = checkCheckpoint(work, setup, history);
   const { opening, rules, roll } = setup;
+  if (supplement && count && participation && rules) {
+    checkEffects(work, supplement, { items: count.items, participation, ranking: rules.ranking, rulings: work.rulings });
+  }
+  checkDocumentsAreNamed(work);
+  const cosigned = checkCheckpoint(work, setup, history);
+  const isFull = work.edition === 'full';
+  const items = isFull ? count?.items : count?.publicItems;
+  const isSecret = setup.package?.ballot ? setup.package.ballot === 'secret' : !hasSignedBallots(history?.facts);
   const areas = area.facts.credentials;
   // Without rules there is nothing to say it by.
   const remarks =
     history && rules
-      ? remarksOf({ areas, history, opening, roll: roll?.totals, cosigned, lines, rules, participation, items })
+      ? remarksOf({ areas, history, opening, roll: roll?.totals, cosigned, lines, rules, participation, items: isFull ? items : undefined })
       : NO_REMARKS;
 
   // Rulings cannot carry addenda, so only a supplement replaces those in the log.
-  const addenda = [...(declared?.facts?.addenda ?? []), ...findLostEntries(work, setup, history)];
+  const addenda = [...(latest?.addenda ?? []), ...findLostEntries(work, setup, history)];
 
   const reached = (check: RecordCheck): boolean =>
     check === 'paper' ? isCounted : isStageAtLeast(stage, NEEDED[check] ?? 'closed');
   return {
     checks: work.trays.close(RECORD_ORDER, reached),
-    archives: [people.report, area.report],
+    hasEditions: work.hasEditions,
+    edition: work.edition,
+    hidesAreas: work.hasEditions && isSecret,
+    archives: isFull ? [people.report, area.report] : [people.report],
     stage,
     opening,
     extent: labelExtent(setup.package?.extent ?? []),
@@ -277,10 +310,13 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     },
     voids: history?.voids ?? [],
     cancelled: history?.cancelled,
-    participation,
+    participation: isFull ? participation : work.turnout?.participation,
     items,
+    publicItems: count?.publicItems,
+    areaBounds: work.turnout && toAreaBounds(work.turnout.areas),
+    voterAreas: work.hasEditions && isFull ? new Map(areas.entries.map(({ point, weight }) => [point, weight])) : undefined,
     ranking: rules?.ranking,
-    rulings: work.rulings,
+    rulings: work.writtenRulings,
     ...(supplement && { supplement }),
     statedFacts: supplement?.facts ?? work.rulings[work.rulings.length - 1]?.facts ?? history?.facts,
     provenFacts: history ? { ...findProvenFacts(history, sides, lostVotes?.uncounted), addenda } : NO_FACTS,
@@ -291,6 +327,7 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
       trustees: people.facts.setup.trustees,
       people: encodeTally(people.facts.tally),
       area: encodeTally(area.facts.tally),
+      needsPeopleProof: work.hasEditions,
       closing: work.files.get(CLOSING),
     },
     signed,
@@ -314,10 +351,3 @@ const NEEDED: Partial<Readonly<Record<RecordCheck, RecordStage>>> = {
   outcome: 'counted',
   certificate: 'counted',
 };
-
-/** What the trustees must sign. */
-function expectedStatement(history: History | undefined, [{ facts: people }, { facts: area }]: Sides): string | undefined {
-  const { election, tallyEvent: hp } = people;
-  if (!election || !history?.sheet || hp === undefined || area.tallyEvent === undefined) return undefined;
-  return statementOf(election.phi, history.sheet, hp, area.tallyEvent);
-}

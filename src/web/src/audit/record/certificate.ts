@@ -13,56 +13,81 @@ import type { CommitteeReading } from '../outcome/committee.ts';
 import type { Approval } from '../outcome/law.ts';
 import type { MatterReading } from '../outcome/matter.ts';
 import type { Readings, Turnout } from '../outcome/turnout.ts';
-import { writeWeight } from '../outcome/weight.ts';
+import { writeWeight, type Weight } from '../outcome/weight.ts';
 import { attempt } from '../faults.ts';
 import { said, shown, type Said } from '../said.ts';
 import type { RecordCheck } from './checks.ts';
-import type { ByChannel, ItemResult } from './decide.ts';
+import type { ItemResult } from './decide.ts';
 
-const turnout = ({ total, valid, blank, invalid }: Turnout): Json => ({
-  total: writeWeight(total),
-  valid: writeWeight(valid),
-  blank: writeWeight(blank),
-  invalid: writeWeight(invalid),
-});
-const byChannel = <T>({ electronic, paper, both }: ByChannel<T>, write: (own: T) => Json) => ({
-  electronic: write(electronic),
-  paper: write(paper),
-  both: write(both),
-});
-const readings = <T>({ byRule, otherwise }: Readings<T>, write: (own: T) => Json): Json => ({
-  by_rule: write(byRule),
-  otherwise: write(otherwise),
-});
-const approval = ({ standing, carried }: Approval): Json => ({ standing: { ...standing }, carried });
+type AnyReading = MatterReading | ChoiceReading | CommitteeReading;
 
-const anyReading = ({ tookPart, participation, verdict }: MatterReading | ChoiceReading | CommitteeReading) => ({
-  took_part: writeWeight(tookPart),
-  participation: { ...participation },
-  verdict,
+/** Writes the figures in which the editions of a certificate differ. */
+export interface FigureWriter {
+  /** All voters of the roll. */
+  total(total: Weight): Json;
+  /** Valid, blank or invalid ballots, or an answer's votes in one channel. */
+  part(part: Weight): Json;
+  /** An answer's votes in both channels. */
+  votes(votes: Weight): Json;
+  standing(standing: Approval['standing']): Json;
+  quorum(reading: AnyReading): { readonly took_part: Json; readonly participation: Json };
+}
+
+const EXACT: FigureWriter = {
+  total: writeWeight,
+  part: writeWeight,
+  votes: writeWeight,
+  standing: (standing) => ({ ...standing }),
+  quorum: ({ tookPart, participation }) => ({ took_part: writeWeight(tookPart), participation: { ...participation } }),
+};
+
+const turnout = ({ total, valid, blank, invalid }: Turnout, write: FigureWriter): Json => ({
+  total: write.total(total),
+  valid: write.part(valid),
+  blank: write.part(blank),
+  invalid: write.part(invalid),
 });
-const matterReading = (reading: MatterReading): Json => ({ ...anyReading(reading), approval: approval(reading.approval) });
-export const choiceReading = (reading: ChoiceReading): Json => ({
-  ...anyReading(reading),
-  approvals: reading.approvals.map(approval),
+const approval = ({ standing, carried }: Approval, write: FigureWriter): Json => ({ standing: write.standing(standing), carried });
+
+const anyReading = (reading: AnyReading, write: FigureWriter) => ({ ...write.quorum(reading), verdict: reading.verdict });
+const matterReading = (reading: MatterReading, write: FigureWriter): Json => ({
+  ...anyReading(reading, write),
+  approval: approval(reading.approval, write),
+});
+export const choiceReading = (reading: ChoiceReading, write = EXACT): Json => ({
+  ...anyReading(reading, write),
+  approvals: reading.approvals.map((own) => approval(own, write)),
   ...(reading.winner !== undefined && { winner: reading.winner }),
   run_off: reading.runOff,
 });
-const committeeReading = (reading: CommitteeReading): Json => ({
-  ...anyReading(reading),
-  approvals: reading.approvals.map(approval),
+const committeeReading = (reading: CommitteeReading, write: FigureWriter): Json => ({
+  ...anyReading(reading, write),
+  approvals: reading.approvals.map((own) => approval(own, write)),
   elected: reading.elected,
   alternates: reading.alternates,
   ties: reading.ties.map(({ candidates, seats, alternates }) => ({ candidates, seats, alternates })),
 });
 
 /** An item decided, as the certificate has it. Positions count from 0. */
-export function itemJson(item: ItemResult): Readonly<Record<string, Json>> {
+export function itemJson(item: ItemResult, write = EXACT): Readonly<Record<string, Json>> {
+  const readings = <T>({ byRule, otherwise }: Readings<T>, writeOne: (own: T, figures: FigureWriter) => Json): Json => ({
+    by_rule: writeOne(byRule, write),
+    otherwise: writeOne(otherwise, write),
+  });
   const common = {
     type: item.type,
     title: item.title,
-    turnout: byChannel(item.turnout, turnout),
-    options: item.options.map((option) => ({ name: option.name, ...byChannel(option, writeWeight) })),
+    turnout: {
+      electronic: turnout(item.turnout.electronic, write),
+      paper: turnout(item.turnout.paper, write),
+      both: turnout(item.turnout.both, write),
+    },
+    options: item.options.map(({ name, electronic, paper, both }) => ({
+      name,
+      electronic: write.part(electronic),
+      paper: write.part(paper),
+      both: write.votes(both),
+    })),
     sentences: item.sentences.map(({ zh, en }) => ({ zh, en })),
   };
   const named = (position: number): Json => ({ position, name: item.options[position]?.name ?? '' });
@@ -104,7 +129,7 @@ export function certificateFaults(bytes: Uint8Array, key: VerifyingKey, expected
   if (payload.value.length > 2 * own.value.length) return [whole];
   const found = attempt(() => readSorted(payload.value));
   if (found.fault) return [fault(said(found.fault.zh, `payload: ${found.fault.en}`))];
-  const differences = each(expected, found.value);
+  const differences = listDifferences(expected, found.value);
   return differences.length > 0 ? differences : [whole];
 }
 
@@ -121,7 +146,7 @@ const isObject = (value: Json | undefined): value is Object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Of every field of the whole in which they differ, the first place. As deep as `expected` is. */
-function each(expected: Json, found: Json): CertificateFault[] {
+export function listDifferences(expected: Json, found: Json): CertificateFault[] {
   if (!isObject(expected) || !isObject(found)) {
     const only = place('.', expected, found);
     return only ? [{ check: 'certificate', said: only }] : [];

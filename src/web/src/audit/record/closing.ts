@@ -42,6 +42,11 @@ export const statementOf = (phi: string, { size, root }: LoggedSheet, people: Di
 /** What the trustee with this key signs, up to the commitment. */
 export const closingText = (statement: string, key: PointText): string => `yepiao/close-sig/v1|${hex(digestOfText(statement))}|${key}|`;
 
+export const MALFORMED_STATEMENT = said('封票声明的写法不对', 'the statement is not of the form yepiao/close/v1|φ|size|root|people|area');
+
+/** The digest of the area tally that a statement names, unless it is malformed. */
+export const findAreaEvent = (text: string): DigestText | undefined => (isStatement(text) ? text.split('|').pop() : undefined);
+
 /** Whether a text has the form of a statement. */
 function isStatement(text: string): boolean {
   const [tag, , size, root, people, area, ...more] = text.split('|');
@@ -54,11 +59,7 @@ function isStatement(text: string): boolean {
  * joint key `threshold` members, which are more than half.
  */
 export function closingFaults({ statement, signatures }: Closing, trustees: Trustees, expected: string): Said[] {
-  if (!isStatement(statement)) {
-    return [
-      said('封票声明的写法不对', 'the statement is not of the form yepiao/close/v1|φ|size|root|people|area'),
-    ];
-  }
+  if (!isStatement(statement)) return [MALFORMED_STATEMENT];
   if (statement !== expected) return [said('保管人签的是另一份声明', 'the trustees signed a different statement')];
   // First of all, because no trustee twice means no more signatures to verify than there are trustees.
   if (signatures.some(({ owner }, index) => index > 0 && owner <= (signatures[index - 1] as { owner: number }).owner)) {

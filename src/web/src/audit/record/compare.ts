@@ -5,15 +5,16 @@ import { leafHash } from '../../crypto/log/merkle.ts';
 import type { Facts } from '../disclosure/facts.ts';
 import { carryOver } from '../disclosure/revision.ts';
 import { attempt } from '../faults.ts';
+import { withUnitAreas } from '../head-counts.ts';
 import type { Source } from '../input.ts';
 import { said, type Said } from '../said.ts';
 import { readClosing } from './closing.ts';
-import { CERTIFICATE, CLOSING, LOG, OPENING, README_EN, RULINGS, strongOwner } from './files.ts';
+import { CERTIFICATE, CLOSING, LOG, OPENING, README_EN, RULINGS, strongOwner, SUPPLEMENT } from './files.ts';
 import { openContainer, type NotARecord } from './reader.ts';
 import type { RecordReport } from './report.ts';
-import { readRulings } from './rulings.ts';
+import { readPublicRulings, readRulings } from './rulings.ts';
 import { Lines, MAX_LEAF, MIN_LEAF } from './streams.ts';
-import { readSupplement } from './supplement.ts';
+import { readPublicSupplement, readSupplement } from './supplement.ts';
 
 export interface Comparison {
   /** The newer log begins with all leaves of the older one, and the trustees signed nothing else since. */
@@ -22,27 +23,30 @@ export interface Comparison {
 }
 
 /** Anybody can cut a record back to a superseded result, which only a copy with the later rulings reveals. */
-function keepsRulings(older: Uint8Array | undefined, { rulings }: RecordReport): boolean {
+function keepsRulings(older: Uint8Array | undefined, { rulings, hasEditions }: RecordReport): boolean {
   if (!older) return true;
-  const earlier = readRulings(older);
+  const earlier = hasEditions ? readPublicRulings(older) : readRulings(older);
   return 'value' in earlier && earlier.value.every((ruling, position) => ruling.digest === rulings[position]?.digest);
 }
 
 const serialize = (facts: Facts): string =>
   JSON.stringify(facts, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
 
-/** Whether the newer record still discloses what the supplement in the older one's README did. */
-function keepsSupplement(readme: Uint8Array | undefined, { opening, rulings, supplement }: RecordReport): boolean {
+/** Whether the newer record still discloses what the older one's supplement did. Version 4 is compared in head counts. */
+function keepsSupplement(read: (name: string) => Uint8Array | undefined, { opening, rulings, supplement, hasEditions }: RecordReport): boolean {
+  const bytes = read(hasEditions ? SUPPLEMENT : README_EN);
   // Anybody could have added a supplement that the service did not sign.
-  const earlier = readme && opening && attempt(() => readSupplement(readme, opening)).value;
+  const earlier = bytes && opening && attempt(() => (hasEditions ? readPublicSupplement(bytes, opening) : readSupplement(bytes, opening))).value;
   if (!earlier?.facts) return true;
   if (!supplement || supplement.size < earlier.size) return false;
 
-  const { facts } = supplement;
+  const facts = hasEditions ? withUnitAreas(supplement.facts) : supplement.facts;
+  // A later vote can settle a warning about local law. The audit keeps those in the log.
+  const lasting = { ...earlier.facts, placeWarnings: [] };
   const newRuling = rulings.slice(earlier.facts.corrections).pop();
   return (
     earlier.facts.periods.every(({ period }) => facts.periods.some((short) => short.period === period)) &&
-    serialize(carryOver(facts, earlier.facts, newRuling?.facts)) === serialize(facts)
+    serialize(carryOver(facts, lasting, newRuling?.facts)) === serialize(facts)
   );
 }
 
@@ -85,7 +89,7 @@ export function compare(older: Source, newer: RecordReport): Comparison | NotARe
   }
   const later = (name: string): boolean => name === CLOSING || name === CERTIFICATE || strongOwner(name) !== undefined;
   const hasLostFile = container.names.some((name) => later(name) && !newer.listed.has(name));
-  if (hasLostFile || !keepsRulings(read(RULINGS), newer) || !keepsSupplement(read(README_EN), newer)) {
+  if (hasLostFile || !keepsRulings(read(RULINGS), newer) || !keepsSupplement(read, newer)) {
     return no(
       '旧文件里保管人交来的内容、结果或对结果的说明，新文件里没有了',
       'the older copy has trustee data, a result or a disclosure that is missing here',

@@ -4,50 +4,40 @@
  */
 import { hex, utf8 } from '../../crypto/bytes.ts';
 import { digestOfText } from '../../crypto/hash.ts';
-import type { Json } from '../../crypto/json.ts';
 import type { Bilingual } from '../../i18n/text.ts';
 import { attempt } from '../faults.ts';
 import type { DigestText } from '../json.ts';
 import { at, nth } from '../said.ts';
 import type { Work } from './audit.ts';
-import { certificateFaults } from './certificate.ts';
+import { checkCertificate, type Certified } from './certificates.ts';
 import { DecideFault, type ItemResult } from './decide.ts';
-import { CERTIFICATE, RULINGS } from './files.ts';
+import { RULINGS } from './files.ts';
 import { inLine } from './lines.ts';
-import type { Opening } from './opening.ts';
-import { readSheet, type Sheet } from './paper.ts';
+import type { Sheet } from './paper.ts';
 import { findRulingFault, listAnnulled, type Remedy } from './rulings.ts';
 
 /** A result, and the paper tally sheet that it is based on. */
 export interface Count {
   readonly items: readonly ItemResult[];
   readonly sheet: Sheet;
+  /** The same in head counts, if the record has a public certificate and it is right. */
+  readonly publicItems?: readonly ItemResult[] | undefined;
 }
 
 /** The parts of a counted poll that no ruling changes. */
 export interface Basis {
-  readonly keys: Opening['keys'];
+  readonly certified: Certified;
+  /** Throws a `Fault`. */
+  openSheet(bytes: Uint8Array): Sheet;
   /** Adds a sheet to the decrypted totals. Throws a `DecideFault`. */
   decideWith(sheet: Sheet): readonly ItemResult[];
   listSheetFaults(sheet: Sheet, sheetDigest: DigestText): readonly Bilingual[];
-  /** Builds the payload of an ordinary certificate for these items. */
-  buildCertificate(items: readonly ItemResult[]): Readonly<Record<string, Json>>;
-}
-
-/** Returns the certificate that was current after this many rulings, and the file that holds it. */
-export function findCertificate(
-  work: Work,
-  rulingCount: number,
-): { readonly file: string; readonly bytes: Uint8Array } {
-  const next = work.rulings[rulingCount];
-  if (next) return { file: RULINGS, bytes: utf8(next.superseded) };
-  return { file: CERTIFICATE, bytes: work.files.get(CERTIFICATE) ?? new Uint8Array() };
 }
 
 function applyRemedy(remedy: Remedy, before: Count, basis: Basis): Count | Bilingual {
   if (remedy.type !== 'recount') return before;
 
-  const { value: sheet, fault } = attempt(() => readSheet(utf8(remedy.sheet), basis.keys.paper));
+  const { value: sheet, fault } = attempt(() => basis.openSheet(utf8(remedy.sheet)));
   if (fault) return at('计票单', 'sheet', fault);
 
   try {
@@ -79,18 +69,10 @@ export function checkRulings(work: Work, original: Count, basis: Basis): Count {
       for (const fault of basis.listSheetFaults(current.sheet, sheetDigest)) work.fail('paper', RULINGS, fault);
     }
 
-    const expected = {
-      ...basis.buildCertificate(current.items),
-      supersedes: ruling.supersededDigest,
-      ruling: ruling.digest,
-      annulled: listAnnulled([...earlier, ruling]),
-    };
-    const { file, bytes } = findCertificate(work, position + 1);
-    for (const fault of certificateFaults(bytes, basis.keys.certificate, expected))
-      work.fail('certificate', file, fault.said);
+    current = { ...current, publicItems: checkCertificate(work, basis.certified, position + 1, current.items) };
   }
 
   const annulled = listAnnulled(rulings);
-  const items = current.items.map((item, position) => ({ ...item, isAnnulled: annulled.includes(position) }));
-  return { ...current, items };
+  const mark = (item: ItemResult, position: number): ItemResult => ({ ...item, isAnnulled: annulled.includes(position) });
+  return { sheet: current.sheet, items: current.items.map(mark), publicItems: current.publicItems?.map(mark) };
 }

@@ -32,6 +32,9 @@ export interface OptionTotals extends ByChannel<Weight> {
   readonly name: string;
 }
 
+/** `implied`: the head counts settle an outcome. `attested`: they allow it, and only the full record proves it. */
+export type AreaCheck = 'implied' | 'attested';
+
 interface Decided {
   readonly title: string;
   readonly turnout: ByChannel<Turnout>;
@@ -40,6 +43,8 @@ interface Decided {
   readonly sentences: readonly Said[];
   /** An annulled item keeps its figures and sentences, but has no winner. */
   readonly isAnnulled?: boolean;
+  /** Present if the item has only head counts, and thus an area of 1 for each voter. */
+  readonly areaCheck?: AreaCheck;
 }
 
 export interface MatterResult extends Decided {
@@ -266,7 +271,7 @@ export function sentenceOf(
  * The sentences by the frozen rule, and where blank and invalid ballots would change who took part, labelled, those of the other
  * reading as well.
  */
-function sentencesOf<T>({ byRule, otherwise }: Readings<T>, blank: BlankRule, say: (reading: T) => Said[]): Said[] {
+export function sentencesOf<T>({ byRule, otherwise }: Readings<T>, blank: BlankRule, say: (reading: T) => Said[]): Said[] {
   const text = (reading: T): string =>
     JSON.stringify(reading, (_, value: unknown) => (typeof value === 'bigint' ? value.toString() : value));
   if (text(byRule) === text(otherwise)) return say(byRule);

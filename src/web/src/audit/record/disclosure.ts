@@ -1,7 +1,8 @@
 /** Collects the facts that a record discloses about its result. */
 import { includeFacts, NO_FACTS, type Facts } from '../disclosure/facts.ts';
 import { carryOver } from '../disclosure/revision.ts';
-import { weighFacts, type Disclosure } from '../disclosure/weigh.ts';
+import { weighFacts, type Attested, type Disclosure } from '../disclosure/weigh.ts';
+import { withUnitAreas } from '../head-counts.ts';
 import { add } from '../outcome/uncertainty.ts';
 import { ZERO, type Weight } from '../outcome/weight.ts';
 import { weightOf } from './annex.ts';
@@ -26,17 +27,32 @@ export function findProvenFacts(history: History, [, area]: Sides, lost: Weight 
   return { ...NO_FACTS, doubts, periods: history.facts?.periods ?? [] };
 }
 
-/** Returns the disclosure of a valid record that has a result. `later` is what the log has stated since. */
-export function discloseRecord(report: RecordReport, later?: Facts): Disclosure | undefined {
-  const { items, participation, ranking, rulings, statedFacts, provenFacts } = report;
-  if (!items || !participation || !ranking || !isRecordValid(report)) return undefined;
+/** Weighs the report's facts with their areas, or in head counts if there is an `attested` effect for each item. */
+function weigh(report: RecordReport, later: Facts | undefined, attested?: Attested): Disclosure | undefined {
+  const { ranking, rulings } = report;
+  const inEdition = <T>(value: T): T => (attested ? withUnitAreas(value) : value);
+  const items = attested ? report.publicItems : report.items;
+  const participation = inEdition(report.participation);
+  if (!items || !participation || !ranking) return undefined;
 
   // Later entries carry no signature of their own, so they can add doubts but not clear any.
-  let stated = statedFacts;
-  if (later && later.corrections >= rulings.length) {
-    stated = statedFacts ? includeFacts(carryOver(later, statedFacts), statedFacts) : later;
-  }
+  let stated = inEdition(report.statedFacts);
+  if (later) stated = stated ? includeFacts(carryOver(later, stated), stated) : later;
 
-  const facts = includeFacts(stated ?? NO_FACTS, provenFacts);
-  return weighFacts({ items, participation, ranking, rulings }, facts, stated !== undefined);
+  const facts = includeFacts(stated ?? NO_FACTS, inEdition(report.provenFacts));
+  return weighFacts({ items, participation, ranking, rulings }, facts, stated !== undefined, attested);
+}
+
+/** Returns the disclosure of a valid record that has a result. `later` is what the log has stated since. */
+export function discloseRecord(report: RecordReport, later?: Facts): Disclosure | undefined {
+  if (!isRecordValid(report)) return undefined;
+
+  const newer = later && later.corrections >= report.rulings.length ? later : undefined;
+  const attested = report.supplement?.attested;
+  const inHeadCounts = attested && weigh(report, newer, attested);
+  if (!inHeadCounts) return report.hasEditions ? undefined : weigh(report, newer);
+
+  // Later entries have only head counts, so even a full record cannot weigh them.
+  const exact = report.edition === 'full' && !newer ? weigh(report, undefined) : undefined;
+  return exact ? { ...exact, inHeadCounts } : inHeadCounts;
 }

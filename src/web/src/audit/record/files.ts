@@ -41,6 +41,14 @@ export const LOSSES = 'losses.json';
 /** Receipts that voters handed in for lost ballots. */
 export const LOST_RECEIPTS = 'lost-receipts.json';
 
+/** The latest facts, in a counted record of version 4. */
+export const SUPPLEMENT = 'supplement.jws';
+/** The witnesses of each vote, in every full record of version 4. */
+export const APPROVALS = 'exact/approvals.jws';
+/** The signed copies of the public documents, with their areas. */
+export const DOCUMENTS = 'exact/documents.jsonl';
+const EXACT_FOLDER = 'exact/';
+
 /** What stands in every record; {@link PAPER} not if the poll was cancelled before the count. */
 export const ALWAYS: readonly string[] = [
   README_ZH,
@@ -68,6 +76,15 @@ export function strongOwner(name: string): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
+/** The file of a trustee's strong proof for both tallies, in a record of version 4. */
+export const exactStrongFile = (owner: number): string => EXACT_FOLDER + strongFile(owner);
+
+export const exactStrongOwner = (name: string): number | undefined =>
+  name.startsWith(EXACT_FOLDER) ? strongOwner(name.slice(EXACT_FOLDER.length)) : undefined;
+
+/** Whether a public record leaves this file out. */
+export const isExact = (name: string): boolean => [AREA, APPROVALS, DOCUMENTS].includes(name) || exactStrongOwner(name) !== undefined;
+
 const KIB = 2 ** 10;
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
@@ -77,9 +94,10 @@ const LIMITS = new Map([
   [README_EN, 256 * KIB],
   [CHECKPOINT, 256 * KIB],
   [LOSSES, 256 * KIB],
+  [SUPPLEMENT, 256 * KIB],
   [OPENING, MIB],
   [CLOSING, MIB],
-  [TURNOUT, MIB],
+  [TURNOUT, 8 * MIB],
   [RULES, MIB],
   [STRIKES, MIB],
   [PAPER, 8 * MIB],
@@ -91,6 +109,8 @@ const LIMITS = new Map([
   [LOST_RECEIPTS, 32 * MIB],
   [ENVELOPES, 32 * MIB],
   [RULINGS, 32 * MIB],
+  [APPROVALS, 32 * MIB],
+  [DOCUMENTS, 64 * MIB],
   [LOG, 128 * MIB],
   [CAST, 4 * GIB],
   [PEOPLE, 4 * GIB],
@@ -99,10 +119,10 @@ const LIMITS = new Map([
 
 /** The most bytes a file may have; `undefined`: no record has a file of this name. */
 export const limitOf = (name: string): number | undefined =>
-  LIMITS.get(name) ?? (strongOwner(name) === undefined ? undefined : 4 * KIB);
+  LIMITS.get(name) ?? ((strongOwner(name) ?? exactStrongOwner(name)) === undefined ? undefined : 4 * KIB);
 
 /** Whether the certificate names the digest of a file: of every one but those that speak of it or explain. */
-export const isCertified = (name: string): boolean => ![MANIFEST, CERTIFICATE, RULINGS, README_ZH, README_EN].includes(name);
+export const isCertified = (name: string): boolean => ![MANIFEST, CERTIFICATE, RULINGS, SUPPLEMENT, DOCUMENTS, README_ZH, README_EN].includes(name);
 
 /** Whether a file is read piece by piece. */
 export const isLong = (name: string): boolean => [LOG, CAST, PEOPLE, AREA].includes(name);

@@ -7,6 +7,7 @@ import { agreesWith, openCheckpoint, type Checkpoint } from '../../crypto/log/ch
 import { Note } from '../../crypto/log/note.ts';
 import { openReceipt } from '../../crypto/log/receipt.ts';
 import { attempt } from '../faults.ts';
+import { squareMetres } from '../outcome/weight.ts';
 import { said, shown, type Said } from '../said.ts';
 import { noteAsSent } from '../saved.ts';
 import { grown, laterPath } from './later.ts';
@@ -122,20 +123,21 @@ function holdHead(head: Checkpoint, report: RecordReport, later: readonly Uint8A
 }
 
 /** Where the ballot of a receipt stands, and what became of it. */
-function foundAt(index: number, { ballots, voids, stage }: RecordReport): Said {
+function foundAt(index: number, { ballots, voids, stage, voterAreas }: RecordReport): Said {
   const place = said(`这张选票在公开记录第 ${index} 条`, `the ballot is entry ${index} of the log`);
   const ballot = ballots.find((own) => own.index === index);
   if (!ballot) return place;
-  const { zh, en } = became(ballot, voids, stage === 'cancelled');
+  const { zh, en } = became(ballot, voids, stage === 'cancelled', voterAreas?.get(ballot.credential));
   return said(place.zh + zh, place.en + en);
 }
 
-function became({ fate }: LoggedBallot, voids: readonly LoggedVoid[], isCancelled: boolean): Said {
+function became({ fate }: LoggedBallot, voids: readonly LoggedVoid[], isCancelled: boolean, area: bigint | undefined): Said {
   switch (fate.became) {
     case 'counts':
-      return isCancelled
-        ? said('，表决已取消，所有选票都不计', '; the poll was cancelled, so no ballots are counted')
-        : said('，计入结果', ', and counts');
+      if (isCancelled) return said('，表决已取消，所有选票都不计', '; the poll was cancelled, so no ballots are counted');
+      return area === undefined
+        ? said('，计入结果', ', and counts')
+        : said(`，按 ${squareMetres(area)} ㎡ 计入结果`, `, and counts with ${squareMetres(area)} m²`);
     case 'void': {
       const why = voids.find(({ index }) => index === fate.by);
       const [reason, authority] = [shown(why?.reason ?? ''), shown(why?.authority ?? '')];

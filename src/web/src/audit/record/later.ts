@@ -5,12 +5,13 @@
  */
 import { base64url, same, utf8 } from '../../crypto/bytes.ts';
 import type { Digest } from '../../crypto/hash.ts';
-import { readLeaf, type State } from '../../crypto/log/leaf.ts';
+import type { State } from '../../crypto/log/leaf.ts';
 import { leafHash } from '../../crypto/log/merkle.ts';
-import { updateFacts, type Facts } from '../disclosure/facts.ts';
+import { readStatement, updateFacts, type Facts } from '../disclosure/facts.ts';
 import { attempt } from '../faults.ts';
+import { readInHeadCounts } from '../head-counts.ts';
 import { said, type Said } from '../said.ts';
-import { followsEnd } from './log.ts';
+import { followsEnd, readWholeLeaf } from './log.ts';
 import type { RecordReport } from './report.ts';
 
 /** A log that went on after its record was made. */
@@ -30,7 +31,7 @@ export const laterPath = (origin: string, from: number): string =>
   `/api/v1/public/polls/${origin.slice(origin.indexOf('/') + 1)}/log/entries?limit=200&cursor=${base64url(utf8(`["${from}"]`))}`;
 
 /** The log with the entries that came later; those that the record has itself may stand among them, if they are the same. */
-export function grown({ leafHashes, end, supplement }: RecordReport, entries: readonly Uint8Array[]): Grown | Said {
+export function grown({ leafHashes, end, supplement, hasEditions }: RecordReport, entries: readonly Uint8Array[]): Grown | Said {
   if (!end || (!end.isClosed && end.state !== 'cancelled')) {
     return said(
       '档案里的公开记录还没有结束，无从接着核对',
@@ -41,7 +42,7 @@ export function grown({ leafHashes, end, supplement }: RecordReport, entries: re
   let now = end;
   let facts: Facts | undefined;
   for (const entry of entries) {
-    const { value: leaf, fault } = attempt(() => readLeaf(entry));
+    const { value: leaf, fault } = attempt(() => readWholeLeaf(entry));
     if (fault) return fault;
     const known = hashes[leaf.index];
     if (known) {
@@ -54,7 +55,10 @@ export function grown({ leafHashes, end, supplement }: RecordReport, entries: re
         ? followsEnd(now, leaf)
         : said(`它自称是第 ${leaf.index} 条`, `the entry claims to have index ${leaf.index}`);
     if ('zh' in next) return said(`第 ${index} 条：${next.zh}`, `entry ${index}: ${next.en}`);
-    const stated = attempt(() => updateFacts(facts, leaf));
+    const stated = attempt(() => {
+      if (!hasEditions) return updateFacts(facts, leaf);
+      return leaf.type === 'facts' ? readInHeadCounts(leaf.facts, readStatement) : facts;
+    });
     if (stated.fault) return stated.fault;
     if (index >= (supplement?.size ?? 0)) facts = stated.value;
     hashes.push(leafHash(entry));

@@ -1,7 +1,7 @@
 /**
  * What a log means: which ballots count, who voted on paper, when the voting ended (protocol.md Part I section 5).
  *
- * Order: exactly one `open`, the first. `ballot`, `paper`, `void` and `extend` only before `close`; one `close`; after it one `sheet`;
+ * Order: exactly one `open`, the first. `ballot`, `paper`, `void` and `extend` only before `close`; one `close`; after it `facts` and one `sheet`;
  * `state`, `notice` and `objection` anywhere. Times: no ballot at or after the end, no `close` before it, none before the entry before.
  * A poll that is cancelled while people vote ends there: nothing that belongs to the voting comes after, neither `close` nor sheet.
  * A faulty leaf is told, keeps its place in the tree and has no other effect.
@@ -12,8 +12,9 @@ import type { Digest } from '../../crypto/hash.ts';
 import { readLeaf, type Leaf, type State } from '../../crypto/log/leaf.ts';
 import { leafHash, rootOf } from '../../crypto/log/merkle.ts';
 import { MAX_TIME } from '../archive/head.ts';
-import { updateFacts, type Facts } from '../disclosure/facts.ts';
+import { readStatement, type Facts } from '../disclosure/facts.ts';
 import { attempt } from '../faults.ts';
+import { readInHeadCounts } from '../head-counts.ts';
 import type { DigestText } from '../json.ts';
 import { said, type Said } from '../said.ts';
 import type { Schedule } from './opening.ts';
@@ -158,6 +159,14 @@ const AFTER_CLOSE = said('投票在这之前已经截止', 'voting was already c
 const AFTER_CANCEL = said('表决在这之前已经取消', 'the poll was already cancelled');
 const EARLIER = said('时间比前一条还早', 'its time is earlier than that of the previous entry');
 const SHEET_EARLY = said('截止以后才能清点纸质选票', 'paper ballots can only be counted after voting closes');
+const FACTS_EARLY = said('截止以后才能记下结果需要说明的情况', 'facts can only be stated after voting closes');
+
+/** Reads a leaf, and checks the form of its facts, which the voting page has no need to know. */
+export function readWholeLeaf(bytes: Uint8Array): Leaf {
+  const leaf = readLeaf(bytes);
+  if (leaf.type === 'facts') readInHeadCounts(leaf.facts, readStatement);
+  return leaf;
+}
 
 /** Why a leaf may not follow where the voting has ended, and where the log ends with it. */
 export function followsEnd(end: LogEnd, leaf: Leaf): LogEnd | Said {
@@ -185,6 +194,7 @@ export function followsEnd(end: LogEnd, leaf: Leaf): LogEnd | Said {
       return fault ?? { ...end, time: leaf.time, state: leaf.state };
     }
     case 'facts':
+      return isCancelled ? AFTER_CANCEL : { ...end, time: leaf.time };
     case 'notice':
     case 'objection':
       return { ...end, time: leaf.time };
@@ -217,7 +227,6 @@ export class Replay {
   private sheetIndex: number | undefined;
   private readonly states: State[] = [];
   private cancelled: Cancellation | undefined;
-  private facts: Facts | undefined;
   private readonly voters = new Map<PointText, Voter>();
   /** Whose a ballot is, by its leaf, and the leaf that made it void. */
   private readonly byIndex = new Map<number, { readonly credential: PointText; voidedBy: number | undefined }>();
@@ -232,24 +241,18 @@ export class Replay {
     this.schedule = schedule;
   }
 
-  /** Reads the bytes of the next leaf. */
-  read(bytes: Uint8Array): void {
+  /** Reads the bytes of the next leaf, and returns it unless it is malformed. */
+  read(bytes: Uint8Array): Leaf | undefined {
     const index = this.leafHashes.length;
-    const leaf = attempt(() => readLeaf(bytes));
+    const leaf = attempt(() => readWholeLeaf(bytes));
     const problem = leaf.fault ?? this.check(leaf.value);
     this.leafHashes.push(leafHash(bytes));
     if (problem) this.faults.push(said(`第 ${index} 条：${problem.zh}`, `entry ${index}: ${problem.en}`));
     else if (leaf.value) this.apply(leaf.value);
-    if (leaf.value) this.readFacts(leaf.value);
+    return leaf.value;
   }
 
-  private readFacts(leaf: Leaf): void {
-    const { value, fault } = attempt(() => updateFacts(this.facts, leaf));
-    if (fault) this.faults.push(said(`第 ${leaf.index} 条：${fault.zh}`, `entry ${leaf.index}.reason: ${fault.en}`));
-    this.facts = value ?? this.facts;
-  }
-
-  finish(): History {
+  finish(facts?: Facts): History {
     return {
       leafHashes: this.leafHashes,
       opening: this.opening,
@@ -264,7 +267,7 @@ export class Replay {
       states: this.states,
       cancelled: this.cancelled,
       notices: this.notices,
-      facts: this.facts,
+      facts,
       end: {
         time: this.time,
         isClosed: this.closed !== undefined,
@@ -301,7 +304,7 @@ export class Replay {
     if (this.closed !== undefined && ['ballot', 'paper', 'void', 'extend', 'close'].includes(leaf.type)) {
       return AFTER_CLOSE;
     }
-    if (this.cancelled && ['ballot', 'paper', 'void', 'extend', 'close', 'sheet'].includes(leaf.type)) {
+    if (this.cancelled && ['ballot', 'paper', 'void', 'extend', 'close', 'facts', 'sheet'].includes(leaf.type)) {
       return AFTER_CANCEL;
     }
     switch (leaf.type) {
@@ -334,7 +337,7 @@ export class Replay {
           (leaf.state === 'cancelled' ? wordsFault('reason', leaf.reason ?? '') : undefined)
         );
       case 'facts':
-        return said('这种格式的公开记录不能有这一条', 'this format has no facts entries');
+        return this.closed === undefined ? FACTS_EARLY : undefined;
       case 'open':
       case 'notice':
       case 'objection':

@@ -15,7 +15,7 @@ import { nth, said, type Said } from '../said.ts';
 import { checkChoice, checkCost, checkPoll, checkVersion, readAnnexes, readCost, readExtent, readOffer, readTexts, type Cost } from './additions.ts';
 import { NONE_ABSTAIN, type Annex, type ChoiceItem, type Part } from './agenda.ts';
 import type { Opening } from './opening.ts';
-import { checkCount, checkDistinct, checkLine, checkNew, checkText, NAME, PackageFault, TITLE } from './package-fault.ts';
+import { checkCount, checkDistinct, checkLine, checkNew, checkText, ensure, NAME, PackageFault, TITLE } from './package-fault.ts';
 import { mostAlternates, type Rules } from './rules.ts';
 
 export interface Candidate {
@@ -59,6 +59,11 @@ export interface Package {
   readonly annexes: readonly Annex[];
   /** The uuid of the poll whose run-off this is. */
   readonly follows: string | undefined;
+  readonly version: number;
+  /** Whether electronic ballots are ruled out. Only version 3 has this and the next two fields. */
+  readonly paperOnly: boolean | undefined;
+  readonly ballot: 'secret' | 'signed' | 'posted' | undefined;
+  readonly participationVisible: boolean | undefined;
   /** SHA-256 of `package.json`. */
   readonly digest: DigestText;
 }
@@ -92,12 +97,11 @@ interface FullItem {
 }
 
 interface Content extends Omit<Package, 'digest'> {
-  readonly version: number;
   readonly full: readonly FullItem[];
 }
 
 function whole(reader: Reader): Content {
-  const fields = reader.fields(['version', 'community', 'title', 'text', 'items', 'rules', 'roll'], ['extent', 'annexes', 'follows']);
+  const fields = reader.fields(['version', 'community', 'title', 'text', 'items', 'rules', 'roll'], ['extent', 'annexes', 'follows', 'paper_only', 'ballot', 'participation_visible']);
   const full = fields.items.list(fullItem);
   return {
     version: fields.version.count(U32),
@@ -111,6 +115,9 @@ function whole(reader: Reader): Content {
     extent: readExtent(fields.extent),
     annexes: readAnnexes(fields.annexes),
     follows: fields.follows?.text(),
+    paperOnly: fields.paper_only?.bool(),
+    ballot: fields.ballot && oneOf('secret', 'signed', 'posted')(fields.ballot),
+    participationVisible: fields.participation_visible?.bool(),
   };
 }
 
@@ -164,7 +171,12 @@ function candidate(reader: Reader): { readonly candidate: Candidate; readonly pr
 
 function checkAlone(content: Content): void {
   const { version, community, title, text, full } = content;
-  checkVersion(version, content);
+  const newest = { ballot: content.ballot, paper_only: content.paperOnly, participation_visible: content.participationVisible };
+  for (const [field, value] of Object.entries(newest)) {
+    const isAllowed = version > 3 || (value !== undefined) === (version === 3);
+    ensure(isAllowed, field, '版本 3 必须有这项内容，其他版本不能有', 'required in version 3, and not allowed in any other');
+  }
+  if (version !== 3) checkVersion(version, content);
   checkLine('community', community, NAME);
   checkLine('title', title, TITLE);
   checkText('text', text, TEXT);

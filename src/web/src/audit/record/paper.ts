@@ -10,6 +10,7 @@ import type { Parameters, Question } from '../../crypto/election.ts';
 import { Reader } from '../../crypto/json.ts';
 import { openJws } from '../../crypto/jws.ts';
 import { digestText, wholeNumber, type DigestText } from '../json.ts';
+import { isWithinBounds, toAreaBounds, totalOf, type AreaBounds } from '../outcome/area-bounds.ts';
 import { equals, isWithin, readWeight, sumOf, type Weight } from '../outcome/weight.ts';
 import { nth, said, type Said } from '../said.ts';
 import type { History } from './log.ts';
@@ -50,8 +51,10 @@ export interface Sheet {
 const MAX_NAME = 64;
 
 /** Reads the bytes of `paper.json`, signed with `key`. */
-export function readSheet(bytes: Uint8Array, key: VerifyingKey): Sheet {
-  const fields = new Reader(openJws('paper', key, bytes)).fields(['phi', 'serials', 'questions'], ['counting']);
+export const readSheet = (bytes: Uint8Array, key: VerifyingKey): Sheet => toSheet(new Reader(openJws('paper', key, bytes)));
+
+export function toSheet(reader: Reader): Sheet {
+  const fields = reader.fields(['phi', 'serials', 'questions'], ['counting']);
   const serials = fields.serials.fields([
     'printed',
     'issued',
@@ -142,7 +145,7 @@ export function contentFaults(
       said('题目或选项的数目与选票不同', 'questions: expected one total for each answer of the election'),
     ];
   }
-  const voters = new Voters(areas);
+  const voters = toAreaBounds(areas);
   sheet.questions.forEach((counted, at) => faults.push(...totalFaults(at, counted, questions[at] as Question, voters)));
   return faults;
 }
@@ -190,12 +193,12 @@ function tellerFaults({ tellers: named, serials }: Sheet, closed: number | undef
 }
 
 /** Whether the totals of a question can be those of the voters on paper. */
-function totalFaults(question: number, { options, valid, blank, invalid }: Counted, asked: Question, voters: Voters): Said[] {
+function totalFaults(question: number, { options, valid, blank, invalid }: Counted, asked: Question, voters: AreaBounds): Said[] {
   const faults: Said[] = [];
   const fail = (zh: string, en: string): void => {
     faults.push(said(`第 ${nth(question)} 题${zh}`, `questions[${question}]${en}`));
   };
-  if (!equals(sumOf([valid, blank, invalid]), voters.all)) {
+  if (!equals(sumOf([valid, blank, invalid]), totalOf(voters))) {
     fail('：有效、空白、无效之和不等于全部纸质选票', ': valid + blank + invalid does not equal the total for paper voters');
   }
   const fields: readonly (readonly [string, Weight])[] = [
@@ -205,7 +208,7 @@ function totalFaults(question: number, { options, valid, blank, invalid }: Count
     ...options.map((weight, answer) => [`options[${answer}]`, weight] as const),
   ];
   for (const [field, weight] of fields) {
-    if (voters.canBe(weight)) continue;
+    if (isWithinBounds(voters, weight)) continue;
     fail(
       ` ${field}：用纸质选票的业主凑不出这样的人数和面积`,
       `.${field}: no subset of the paper voters adds up to this headcount and area`,
@@ -225,34 +228,4 @@ function totalFaults(question: number, { options, valid, blank, invalid }: Count
     fail(`：合计与“每张选 ${min} 到 ${max} 项”不符`, `.options: must add up to ${min} to ${max} for each valid paper ballot`);
   }
   return faults;
-}
-
-/** The voters on paper: what the smallest and the largest k of them have together. */
-class Voters {
-  /** By number of voters, from none. */
-  private readonly least: readonly bigint[];
-  private readonly most: readonly bigint[];
-
-  constructor(areas: readonly bigint[]) {
-    const sorted = [...areas].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
-    this.least = sums(sorted);
-    this.most = sums([...sorted].reverse());
-  }
-
-  get all(): Weight {
-    return { people: BigInt(this.least.length - 1), area: this.least[this.least.length - 1] as bigint };
-  }
-
-  /** Whether some of them can have this weight together, as far as the least and the most area of so many people tells. */
-  canBe({ people, area }: Weight): boolean {
-    const [least, most] = [this.least[Number(people)], this.most[Number(people)]];
-    return least !== undefined && most !== undefined && area >= least && area <= most;
-  }
-}
-
-/** The sums of the first 0, 1, 2, … areas. */
-function sums(areas: readonly bigint[]): bigint[] {
-  const all = [0n];
-  for (const area of areas) all.push((all[all.length - 1] as bigint) + area);
-  return all;
 }

@@ -134,7 +134,8 @@ function begin(work: Work, history: History, sides: readonly [Beginning, Beginni
   if (time === undefined) return undefined;
   const { election, trustees } = sides[0].setup;
   try {
-    return ([0, 1] as const).map((side) => {
+    const archives = work.edition === 'full' ? ([0, 1] as const) : ([0] as const);
+    return archives.map((side) => {
       const file = side === 0 ? PEOPLE : AREA;
       const compare = new Compare(work.container.stream(file)?.undigested ?? EMPTY);
       const { credentials } = sides[side].setup;

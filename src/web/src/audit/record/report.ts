@@ -1,11 +1,14 @@
 /** What an audit of a record found, and what it says of it. */
 import type { CiphertextText } from '../../crypto/elgamal.ts';
+import type { PointText } from '../../crypto/group.ts';
 import type { Digest } from '../../crypto/hash.ts';
 import { isValid as isArchiveValid, type ArchiveReport } from '../archive/report.ts';
 import type { Facts } from '../disclosure/facts.ts';
 import type { Disclosure } from '../disclosure/weigh.ts';
 import type { Rows } from '../election/tally.ts';
+import type { Edition } from '../head-counts.ts';
 import type { DigestText } from '../json.ts';
+import type { AreaBounds } from '../outcome/area-bounds.ts';
 import type { Ranking } from '../outcome/committee.ts';
 import { isWrong, LOAD_AGAIN, type Ran, type RecordFinding } from '../report.ts';
 import { said, type Said } from '../said.ts';
@@ -42,14 +45,22 @@ export interface Sums {
   readonly trustees: Uint8Array;
   readonly people: Rows<CiphertextText>;
   readonly area: Rows<CiphertextText>;
+  /** Whether the record has two editions, so that trustees also prove the people's tally alone. */
+  readonly needsPeopleProof: boolean;
   /** `closing.json`, if the record has it. */
   readonly closing: Uint8Array | undefined;
 }
 
 export interface RecordReport {
   readonly checks: readonly Ran<RecordCheck, RecordFinding>[];
-  /** What the checks of `people.bel` and `area.bel` found. */
-  readonly archives: readonly [ArchiveReport, ArchiveReport];
+  /** Whether the record has version 4, which keeps exact areas apart. */
+  readonly hasEditions: boolean;
+  /** In a public record, every voter in a channel, an item, a fact or a remark has an area of 1, which must not be shown. */
+  readonly edition: Edition;
+  /** Whether the public gets only the public edition, because the ballots are secret. */
+  readonly hidesAreas: boolean;
+  /** What the checks of `people.bel` and, in a full record, `area.bel` found. */
+  readonly archives: readonly [people: ArchiveReport, ...area: ArchiveReport[]];
   readonly stage: RecordStage;
   readonly opening: Opening | undefined;
   /** The parts of the estate that decided alone, by name; empty for all of it. */
@@ -66,8 +77,14 @@ export interface RecordReport {
   readonly participation: Participation | undefined;
   /** What follows from the totals, recomputed. */
   readonly items: readonly ItemResult[] | undefined;
+  /** The same as the public certificate has it, in either edition of version 4. */
+  readonly publicItems: readonly ItemResult[] | undefined;
+  /** The ranges that follow from the participants' areas, in either edition of version 4. */
+  readonly areaBounds: AreaBounds | undefined;
+  /** The area of each credential, in a full record of version 4. Its owner cannot look it up anywhere else. */
+  readonly voterAreas: ReadonlyMap<PointText, bigint> | undefined;
   readonly ranking: Ranking | undefined;
-  /** The rulings that corrected the result. `items` is the result after them. */
+  /** The rulings that corrected the result, as `rulings.jsonl` has them. `items` is the result after them. */
   readonly rulings: readonly Ruling[];
   readonly supplement?: Supplement;
   /** The last facts that the log, a ruling or the supplement states. Older records state none. */
@@ -135,6 +152,10 @@ export function findReservation({ disclosure, rulings }: Pick<RecordReport, 'dis
   return undefined;
 }
 
+/** Lists the numbers of the items in force, from 1, whose outcome only the full record proves. */
+export const listAttested = ({ items = [] }: Pick<RecordReport, 'items'>): number[] =>
+  items.flatMap(({ areaCheck, isAnnulled }, index) => (areaCheck === 'attested' && !isAnnulled ? [index + 1] : []));
+
 /** The sentence a court clerk reads. */
 export function recordConclusion(report: RecordReport): Said {
   const all = [report.checks, ...report.archives.map(({ checks }) => checks)];
@@ -157,6 +178,12 @@ export function recordConclusion(report: RecordReport): Said {
   if (reservation) return said(`${reservation.zh}。`, `${reservation.en}.`);
   switch (report.stage) {
     case 'counted':
+      if (listAttested(report).length > 0) {
+        return said(
+          '各项检查都通过：人数与档案里的网上选票、纸质选票一致。面积是否过半及按面积的排名，须用完整档案核对。',
+          'This record is valid: the head counts match its online and paper ballots. Checking the area majority and ranking needs the full record.',
+        );
+      }
       return said(
         '各项检查都通过：按档案里的网上选票、纸质选票和法律重新计算，得到的就是这个结果。',
         'This record is valid: the result matches its online and paper ballots under the legal counting rules.',

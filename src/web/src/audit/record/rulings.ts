@@ -1,9 +1,10 @@
 /** Reads `rulings.jsonl`, which holds the recounts and annulments that corrected a signed result. */
 import { hex } from '../../crypto/bytes.ts';
 import { digestOfText } from '../../crypto/hash.ts';
-import type { Reader } from '../../crypto/json.ts';
+import type { Json, Reader } from '../../crypto/json.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { readFacts, type Facts } from '../disclosure/facts.ts';
+import { readInHeadCounts } from '../head-counts.ts';
 import { digestText, oneOf, wholeNumber, type DigestText } from '../json.ts';
 import { at } from '../said.ts';
 import { readLines } from './lines.ts';
@@ -40,6 +41,14 @@ export interface Ruling {
   readonly digest: DigestText;
 }
 
+/** A line of version 4. Its sheet and certificate are the public ones, and each voter in its facts has an area of 1. */
+export interface PublicRuling extends Ruling {
+  /** The facts as they are written. */
+  readonly headCounts: Json;
+  /** The digest of the exact facts. */
+  readonly exact: DigestText;
+}
+
 function readRemedy(reader: Reader): Remedy {
   const type = oneOf('recount', 'annul', 'order', 'revoke')(reader.field('type'));
   switch (type) {
@@ -62,28 +71,43 @@ function readRemedy(reader: Reader): Remedy {
   }
 }
 
-function readRuling(reader: Reader): Omit<Ruling, 'digest'> {
-  const fields = reader.fields(['by', 'facts', 'reason', 'remedy', 'superseded', 'time']);
+const FIELDS = ['by', 'facts', 'reason', 'remedy', 'superseded', 'time'] as const;
+
+function toRuling(fields: Record<(typeof FIELDS)[number], Reader>, facts: Facts): Omit<Ruling, 'digest'> {
   const superseded = fields.superseded.text();
   return {
     remedy: readRemedy(fields.remedy),
     by: fields.by.list((name) => name.text()),
     reason: fields.reason.text(),
     time: wholeNumber(fields.time),
-    facts: readFacts(fields.facts),
+    facts,
     superseded,
     supersededDigest: hex(digestOfText(superseded)),
   };
 }
 
-/** Reads the rulings without checking them against a poll. */
-export function readRulings(bytes: Uint8Array): { readonly value: readonly Ruling[] } | { readonly fault: Bilingual } {
+function readRuling(reader: Reader): Omit<Ruling, 'digest'> {
+  const fields = reader.fields(FIELDS);
+  return toRuling(fields, readFacts(fields.facts));
+}
+
+function readPublicRuling(reader: Reader): Omit<PublicRuling, 'digest'> {
+  const fields = reader.fields([...FIELDS, 'exact']);
+  const headCounts = fields.facts.json();
+  return { ...toRuling(fields, readInHeadCounts(headCounts, readFacts)), headCounts, exact: digestText(fields.exact) };
+}
+
+function readAll<T extends object>(bytes: Uint8Array, readOne: (reader: Reader) => T): ReturnType<typeof readLines<T>> {
   const lineCount = bytes.subarray(0, -1).reduce((count, byte) => count + Number(byte === 0x0a), 1);
   if (bytes.length === 0 || lineCount > MAX_RULINGS) {
     return { fault: bilingual(`应有 1 到 ${MAX_RULINGS} 个处理决定`, `.: expected 1 to ${MAX_RULINGS} rulings`) };
   }
-  return readLines(bytes, readRuling);
+  return readLines(bytes, readOne);
 }
+
+/** Reads the rulings without checking them against a poll. */
+export const readRulings = (bytes: Uint8Array) => readAll(bytes, readRuling);
+export const readPublicRulings = (bytes: Uint8Array) => readAll(bytes, readPublicRuling);
 
 /** Returns the items that a remedy annuls, if it is an annulment or an order. */
 export const findAnnulledBy = (remedy: Remedy | undefined): readonly number[] | undefined =>

@@ -28,7 +28,8 @@ export function readSetup(work: Work): Setup {
 /** The opening against everything it names, and the roll, the package and the trustees beside it. */
 export function checkOpening(work: Work, setup: Setup, [{ facts: people }, { facts: area }]: Sides): void {
   checkThreshold(work, PEOPLE, people);
-  checkThreshold(work, AREA, area);
+  const isFull = work.edition === 'full';
+  if (isFull) checkThreshold(work, AREA, area);
   const { opening, rules, roll } = setup;
   if (roll) checkRoll(work, roll, setup);
   const { election } = people;
@@ -38,6 +39,9 @@ export function checkOpening(work: Work, setup: Setup, [{ facts: people }, { fac
     const own = work.digests.get(RULES) as DigestText;
     for (const fault of packageFaults(setup.package, opening, rules, own, election.parameters)) {
       work.fail('package', PACKAGE, fault);
+    }
+    if (setup.package.version >= 3 && !work.hasEditions) {
+      work.fail('package', PACKAGE, said('version：这种格式的档案不能有版本 3 的公告', 'version: 3 is not allowed in a record of this format'));
     }
     const small = roll && householdsFault(setup.package, rules, householdsOf(roll));
     if (small) work.fail('package', PACKAGE, small);
@@ -55,9 +59,9 @@ export function checkOpening(work: Work, setup: Setup, [{ facts: people }, { fac
     rules: digestOf(RULES, opening.rules),
     package: digestOf(PACKAGE, opening.package),
     maskedRoll: digestOf(ROLL, opening.maskedRoll),
-    areas: roll ? roll.voters.map((voter) => BigInt(voter.area)) : listed,
+    areas: roll ? roll.voters.map((voter) => (isFull ? BigInt(voter.area) : 1n)) : listed,
     people: { list: people.credentials, digest: hex(digest(people.setup.credentials)) },
-    area: { list: area.credentials, digest: hex(digest(area.setup.credentials)) },
+    area: { list: area.credentials, digest: isFull ? hex(digest(area.setup.credentials)) : opening.credentials.area },
   });
   for (const { check, file, said: what } of faults) work.fail(check, file, what);
   // Refused before anybody votes: a greater sum could never be opened.

@@ -8,6 +8,9 @@
  *     T   = yepiao/decrypt/v1|φ|hP|hA|owner|X|N|α_1,f_1,…,α_N,f_N          e = hex H(T)
  *     ρ_i = Hq(yepiao/decrypt-weight/v1|e|i)       α* = Σ ρ_i·α_i      f* = Σ ρ_i·f_i
  *     A = t·G + c·X      B = t·α* + c·f*      c = Hq(yepiao/decrypt-proof/v1|e|A,B)
+ *
+ * A public record has no area factors, so it has a proof for the people's tally alone (section 22). Its T begins with
+ * `yepiao/decrypt-people/v1|φ|hP|owner|X|N|`.
  */
 import { proof } from '../../crypto/ballot/format.ts';
 import { hex } from '../../crypto/bytes.ts';
@@ -38,7 +41,8 @@ export interface Decryption {
   readonly key: Multiplied;
   readonly keyText: PointText;
   readonly people: Side;
-  readonly area: Side;
+  /** Absent in the people's proof. */
+  readonly area?: Side | undefined;
 }
 
 interface StrongProof {
@@ -59,7 +63,8 @@ export function strongFault(decryption: Decryption, bytes: Uint8Array): Said | u
   if (owner !== decryption.owner) return said(`加强证明是保管人 ${owner} 的`, `of trustee ${owner}`);
   const pairs: { alpha: Point; factor: Point }[] = [];
   for (const archive of ['people', 'area'] as const) {
-    const fault = collect(archive, decryption[archive], pairs);
+    const side = decryption[archive];
+    const fault = side && collect(archive, side, pairs);
     if (fault) return fault;
   }
   return holds(decryption, pairs, read.value.proof) ? undefined : said('加强证明是假的', 'the proof is invalid');
@@ -93,7 +98,8 @@ type Pairs = readonly { readonly alpha: Point; readonly factor: Point }[];
 
 /** α* and f*, and the text that the challenge begins with. */
 export function reducePairs({ phi, owner, keyText, people, area }: Decryption, pairs: Pairs): { alpha: Point; factor: Point; prefix: string } {
-  const head = `yepiao/decrypt/v1|${phi}|${people.event}|${area.event}|${owner}|${keyText}|${pairs.length}|`;
+  const subject = area ? `yepiao/decrypt/v1|${phi}|${people.event}|${area.event}` : `yepiao/decrypt-people/v1|${phi}|${people.event}`;
+  const head = `${subject}|${owner}|${keyText}|${pairs.length}|`;
   const texts = encodeAll(pairs.flatMap(({ alpha, factor }) => [alpha, factor]));
   const e = hex(digestOfText(head + texts.join(',')));
   const weights = pairs.map((_, index) => hashToScalar(`yepiao/decrypt-weight/v1|${e}|${index + 1}`));

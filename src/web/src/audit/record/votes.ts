@@ -12,18 +12,20 @@ import {
   annexFaults,
   paperVoters,
   participationOf,
-  readAnnex,
   readParticipation,
   sameParticipation,
   type Line,
   type Participation,
 } from './annex.ts';
 import type { Setup, Sides, Work } from './audit.ts';
+import { loadAnnex, openPaper } from './editions.ts';
 import { ANNEX, AREA, CHECKPOINT, LOG, LOSSES, PAPER, TURNOUT } from './files.ts';
 import { Replay, timestampOf, type History } from './log.ts';
+import { LoggedFacts } from './logged-facts.ts';
 import { readLosses, says } from './losses.ts';
 import { cosignerKeys, logKey } from './opening.ts';
-import { paperFaults, readSheet, type Sheet } from './paper.ts';
+import { paperFaults, type Sheet } from './paper.ts';
+import { isPossibleTurnout, isSameTurnout, readPublicTurnout, toPublicTurnout } from './public/turnout.ts';
 import { badLine, Lines, MAX_LEAF, MIN_LEAF } from './streams.ts';
 
 /** Wrong leaves after which no more are read: each is remembered with its words. */
@@ -31,7 +33,7 @@ const MAX_WRONG = 1000;
 const OTHER_OPENING = said('不是以本次表决的约定和题目开头', 'does not begin with this opening and election');
 
 /** Reads the log by the rules; nothing without rules to read it by. */
-export function readLog(work: Work, { opening, rules }: Setup): History | undefined {
+export function readLog(work: Work, { opening, rules, package: announced }: Setup): History | undefined {
   const stream = work.container.stream(LOG);
   if (!stream) return undefined;
   if (!opening || !rules) {
@@ -39,6 +41,7 @@ export function readLog(work: Work, { opening, rules }: Setup): History | undefi
     return undefined;
   }
   const [lines, replay] = [new Lines(stream, MAX_LEAF), new Replay(rules, opening.closing)];
+  const facts = new LoggedFacts(work, opening);
   const losses = work.parse('log', LOSSES, readLosses) ?? [];
   for (let number = 1; ; number += 1) {
     const line = lines.next();
@@ -47,19 +50,24 @@ export function readLog(work: Work, { opening, rules }: Setup): History | undefi
       work.fail('log', LOG, badLine(number));
       break;
     }
-    replay.read(line);
+    const leaf = replay.read(line);
+    if (leaf) facts.read(leaf);
     work.losses.push(...losses.filter((loss) => says(line, loss)));
   }
   // Only what the log says itself is an explanation for anybody.
   if (work.losses.length < losses.length) work.fail('log', LOSSES, said('公开记录里没有写明这些', 'the log does not say this'));
   work.finish(LOG, stream);
-  const history = replay.finish();
+  const history = replay.finish(facts.latest);
   work.trays.examine('log', history.leafHashes.length);
   for (const fault of replay.faults) work.fail('log', LOG, fault);
   if (timestampOf(history) === undefined) work.fail('log', LOG, said('投票没有截止', 'voting was not closed'));
   // A poll that was cancelled before its count has no sheet.
   if (!history.sheet && !history.cancelled) {
     work.fail('log', LOG, said('没有纸质选票计票单（没有人用纸质选票也要有）', 'the paper tally sheet is missing'));
+  }
+  facts.checkAreSigned(history);
+  for (const { index } of announced?.paperOnly ? history.ballots : []) {
+    work.fail('log', LOG, said(`第 ${index} 条：只用纸质选票的表决里有一张电子选票`, `entry ${index}: an electronic ballot in a paper-only poll`));
   }
   if (history.opening?.digest !== opening.digest) work.fail('log', LOG, OTHER_OPENING);
   return history;
@@ -141,7 +149,7 @@ export function checkPair(work: Work, [people, area]: Sides): void {
 /** The sheet of the paper ballots. */
 export function checkPaper(work: Work, { opening }: Setup, history: History | undefined, [people, area]: Sides): Sheet | undefined {
   if (!opening) return undefined;
-  const sheet = work.parse('paper', PAPER, (bytes) => readSheet(bytes, opening.keys.paper));
+  const sheet = work.parse('paper', PAPER, (bytes) => openPaper(work, opening.keys, bytes));
   const { election } = people.facts;
   if (!sheet || !history || !election) return undefined;
   // Somebody who is not listed, or has a ballot that counts, is told elsewhere; the sheet is held against all that remain.
@@ -173,9 +181,10 @@ interface TookPart {
 }
 
 /** The annex, and who took part by it. */
-export function checkAnnex(work: Work, { rules }: Setup, history: History | undefined, [, area]: Sides): TookPart {
-  const lines = work.take('annex', ANNEX, readAnnex);
-  const stated = work.parse('turnout', TURNOUT, readParticipation);
+export function checkAnnex(work: Work, setup: Setup, history: History | undefined, [, area]: Sides): TookPart {
+  const { rules, roll } = setup;
+  const lines = loadAnnex(work, setup);
+  const stated = work.parse('turnout', TURNOUT, (bytes) => (work.hasEditions ? readPublicTurnout(bytes) : readParticipation(bytes)));
   if (!lines || !history || !rules) return { lines: [], participation: undefined };
   work.trays.examine('annex', lines.length);
   for (const fault of annexFaults(lines, history, rules.identityLevel)) work.fail('annex', ANNEX, fault);
@@ -186,7 +195,12 @@ export function checkAnnex(work: Work, { rules }: Setup, history: History | unde
   }
   if (stated) {
     work.trays.examine('turnout', 1);
-    if (!sameParticipation(stated, participation)) {
+    if ('areas' in stated) {
+      const isPossible = roll && isPossibleTurnout(stated, participation, roll);
+      work.turnout = work.edition === 'full' ? toPublicTurnout(participation, history, area.facts.credentials) : isPossible ? stated : undefined;
+    }
+    const agrees = 'areas' in stated ? work.turnout && isSameTurnout(stated, work.turnout) : sameParticipation(stated, participation);
+    if (!agrees) {
       work.fail(
         'turnout',
         TURNOUT,

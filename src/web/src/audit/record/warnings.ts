@@ -8,7 +8,7 @@ import type { Loss } from './losses.ts';
 import type { LostVotes } from './lost.ts';
 import type { RecordReport } from './report.ts';
 
-type Findings = Pick<RecordReport, 'disclosure' | 'items' | 'losses' | 'lostVotes' | 'remarks' | 'voids' | 'envelopes'>;
+type Findings = Pick<RecordReport, 'edition' | 'disclosure' | 'items' | 'losses' | 'lostVotes' | 'remarks' | 'voids' | 'envelopes'>;
 
 const HOUR = 3_600_000;
 /** This leaves room for the longest reason and names in a ruling. */
@@ -43,7 +43,7 @@ const toLines = (remark: Remark, texts: readonly Bilingual[]): Line[] => texts.m
 
 function listLines(report: Findings): Line[] {
   const { disclosure, items = [], lostVotes } = report;
-  const losses = [...report.losses.map(describeLoss), ...(lostVotes ? [describeLostVotes(lostVotes)] : [])];
+  const losses = [...report.losses.map(describeLoss), ...(lostVotes ? [describeLostVotes(lostVotes, report)] : [])];
   const weaklyIdentified = Number(report.remarks.ballotLevels.get('digits')?.people ?? 0);
 
   return [
@@ -78,11 +78,14 @@ const describeLoss = ({ index, kept, size }: Loss): Bilingual =>
     `The service was restored from a backup and lost ${size - kept} entries (originally ${kept} to ${size - 1}; see entry ${index}). The lost votes do not count, so ask whether everyone affected was told to vote again.`,
   );
 
-const describeLostVotes = ({ receipts, uncounted }: LostVotes): Bilingual =>
-  bilingual(
-    `业主交回了 ${receipts} 份丢失选票的回执。其中 ${uncounted.people} 人（${squareMetres(uncounted.area)} 平方米）没有票计入结果。`,
-    `Receipts handed in for lost ballots: ${receipts}. Of those voters, still not counted: ${uncounted.people} (${squareMetres(uncounted.area)} m²).`,
+function describeLostVotes({ receipts, uncounted }: LostVotes, { edition }: Findings): Bilingual {
+  const exact = squareMetres(uncounted.area);
+  const area = edition === 'full' ? bilingual(`（${exact} 平方米）`, ` (${exact} m²)`) : bilingual('', '');
+  return bilingual(
+    `业主交回了 ${receipts} 份丢失选票的回执。其中 ${uncounted.people} 人${area.zh}没有票计入结果。`,
+    `Receipts handed in for lost ballots: ${receipts}. Of those voters, still not counted: ${uncounted.people}${area.en}.`,
   );
+}
 
 /** Reports a voting period that was shorter or longer than the rules allow. */
 function describeWindow({ remarks }: Findings): Line[] {

@@ -90,8 +90,7 @@ function shape(value: Json): Leaf {
     }
     case 'facts': {
       const fields = leaf.fields([...COMMON, 'exact', 'facts', 'turnout']);
-      const { facts } = value as { readonly facts: Json };
-      return { ...common(fields), type, facts, exact: hash(fields.exact), turnout: hash(fields.turnout) };
+      return { ...common(fields), type, facts: fields.facts.json(), exact: hash(fields.exact), turnout: hash(fields.turnout) };
     }
     case 'state': {
       const fields = leaf.fields([...COMMON, 'state'], ['reason']);

@@ -5,6 +5,7 @@ import { computed } from 'vue';
 import { shown } from '../../audit/said.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { bilingual, langOf, t, type Bilingual } from '../../i18n/index.ts';
+import { EDITION_NAMES } from '../edition.ts';
 import { stageOf } from '../outcome.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited } from '../work/messages.ts';
@@ -23,6 +24,7 @@ const facts = computed(() => {
   const rules = opened.kind === 'record' ? opened.report.remarks.rules : undefined;
   const all: [Bilingual, string | undefined][] = [
     [VERIFY_TEXTS.file, file],
+    [bilingual('档案版本', 'Edition'), opened.kind === 'record' ? t(EDITION_NAMES[opened.report.edition]) : undefined],
     [VERIFY_TEXTS.election, election?.parameters.name],
     [VERIFY_TEXTS.id, election?.parameters.uuid],
     [bilingual('第一轮的编号', 'First round'), opened.kind === 'record' ? opened.report.follows : undefined],

@@ -30,6 +30,6 @@ const ANNULLED = bilingual('结果已撤销，不再有效。', 'The result was 
     <p v-if="!valid" class="panel bad">{{ t(VERIFY_TEXTS.notRelied) }}</p>
     <h3>{{ t(VERIFY_TEXTS.turnout) }}</h3>
     <TurnoutPart :report="report" />
-    <ItemPart v-for="(item, index) in report.items" :key="index" :item="item" :number="index + 1" />
+    <ItemPart v-for="(item, index) in report.items" :key="index" :report="report" :item="item" :number="index + 1" />
   </FoldPart>
 </template>

@@ -2,28 +2,28 @@
 /** Who else can check the file, by which commands. */
 import { Terminal } from 'lucide';
 import { computed } from 'vue';
+import type { Edition } from '../../audit/head-counts.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { W } from '../words.ts';
 
-const { kind, file } = defineProps<{ kind: 'record' | 'archive'; file: string }>();
+const { kind, file } = defineProps<{ kind: Edition | 'archive'; file: string }>();
 
 /** As a shell reads it. */
 const quoted = (name: string): string => (/^\w[\w.-]*$/.test(name) ? name : `'${name.replace(/'/g, "'\\''")}'`);
-const theirs = computed(() =>
-  kind === 'record'
-    ? `apt install belenios-tool
-unzip ${quoted(file)} people.bel area.bel
-mkdir people area
-cp people.bel people/
-cp area.bel area/
-belenios-tool election verify --dir people
-belenios-tool election verify --dir area`
-    : `apt install belenios-tool
-mkdir archive
-cp ${quoted(file)} archive/
-belenios-tool election verify --dir archive`,
-);
+const theirs = computed(() => {
+  const archives = kind === 'full' ? ['people', 'area'] : ['people'];
+  const commands =
+    kind === 'archive'
+      ? ['mkdir archive', `cp ${quoted(file)} archive/`, 'belenios-tool election verify --dir archive']
+      : [
+          `unzip ${quoted(file)} ${archives.map((name) => `${name}.bel`).join(' ')}`,
+          `mkdir ${archives.join(' ')}`,
+          ...archives.map((name) => `cp ${name}.bel ${name}/`),
+          ...archives.map((name) => `belenios-tool election verify --dir ${name}`),
+        ];
+  return ['apt install belenios-tool', ...commands].join('\n');
+});
 </script>
 
 <template>

@@ -2,11 +2,13 @@
 /** The totals of an item, by people and by area. Paper and phone together: the totals of the smaller part alone would show choices. */
 import { computed } from 'vue';
 import type { ItemResult } from '../../audit/record/decide.ts';
+import { toVotes } from '../edition.ts';
 import { area, people } from '../figures.ts';
 import { langOf, say } from '../../base/lang.ts';
 import { itemNumber, nameOf, W } from '../words.ts';
+import type { RecordView } from '../work/messages.ts';
 
-const { item, number } = defineProps<{ item: ItemResult; number: number }>();
+const { report, item, number } = defineProps<{ report: RecordView; item: ItemResult; number: number }>();
 
 const heading = computed(() => say(itemNumber(number)) + item.title);
 
@@ -17,7 +19,7 @@ const rows = computed(() => {
     { name: W.blank, both: both.blank },
     { name: W.invalid, both: both.invalid },
   ];
-  return [...options, ...others.filter((row) => row.both.people > 0n)];
+  return [...options, ...others.filter((row) => row.both.people > 0n)].map((row) => ({ ...row, both: toVotes(report, row.both) }));
 });
 </script>
 

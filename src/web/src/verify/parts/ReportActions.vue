@@ -21,6 +21,7 @@ const { main = false } = defineProps<{
 <template>
   <div class="report-actions">
     <PrintButton v-if="sheet" :sheet="sheet" :main="main" />
+    <slot />
     <template v-if="fetched">
       <button type="button" class="button" @click="saveBytes(fetched, fileName)">
         <AppIcon :icon="Download" />{{ t(saveLabel) }}

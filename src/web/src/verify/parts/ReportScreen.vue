@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows an audit's verdict, any failures, the user's ballot and the result. Other details are collapsed. */
 import { ListChecks } from 'lucide';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
 import { keyFactsOf, notesOf, warningsOf } from '../../audit/record/warnings.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -9,6 +9,7 @@ import { saveBytes } from '../../base/save.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { ownTracker } from '../../public/check/own.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
+import { EDITION_TEXTS, hasPrivateAreas } from '../edition.ts';
 import { describePoll } from '../sheet/poll.ts';
 import WarningList from '../sheet/WarningList.vue';
 import { W as VERIFY_TEXTS } from '../words.ts';
@@ -47,7 +48,12 @@ defineEmits<{ kept: [files: File[]] }>();
 const SAVE_RECORD = bilingual('保存这份选举档案', 'Save this record');
 
 const record = computed(() => (opened.kind === 'record' && !damaged ? opened.report : undefined));
-const sheet = computed(() => (opened.kind === 'record' ? describePoll(opened, held, damaged, conclusion) : undefined));
+const printsExactAreas = ref(false);
+const sheet = computed(() =>
+  opened.kind === 'record'
+    ? describePoll(opened, held, damaged, conclusion, printsExactAreas.value ? 'exact' : 'public')
+    : undefined,
+);
 const poll = computed(() => record.value?.archives[0].election?.parameters.uuid ?? '');
 const warnings = computed(() => (record.value ? warningsOf(record.value) : []));
 /** If the user's ballot is known, it is shown above the warnings so that it fits on the first screen. */
@@ -96,9 +102,13 @@ function save(): void {
     :valid="opened.valid"
   />
   <WarningList v-if="hasOwnBallot" :warnings="warnings" />
-  <ReportActions :sheet="sheet" :fetched="fetched" :file-name="file" :save-label="SAVE_RECORD" />
+  <ReportActions :sheet="sheet" :fetched="fetched" :file-name="file" :save-label="SAVE_RECORD">
+    <label v-if="record?.items && opened.valid && hasPrivateAreas(record)" class="exact-areas">
+      <input v-model="printsExactAreas" type="checkbox" />{{ t(EDITION_TEXTS.printExact) }}
+    </label>
+  </ReportActions>
   <template v-if="record">
-    <ResultCards v-if="opened.valid && record.items" :items="record.items" />
+    <ResultCards v-if="opened.valid && record.items" :report="record" />
     <p v-for="(line, index) in notesOf(record)" :key="`note${index}`">{{ t(line) }}</p>
     <p v-for="(line, index) in keyFactsOf(record)" :key="`fact${index}`" class="hint">{{ t(line) }}</p>
   </template>
@@ -130,5 +140,5 @@ function save(): void {
   </section>
   <LimitsPart :kind="opened.kind" />
   <HeldPart v-if="opened.kind === 'record'" :held="held" @files="$emit('kept', $event)" />
-  <IndependentPart :kind="opened.kind" :file="file" />
+  <IndependentPart :kind="opened.kind === 'record' ? opened.report.edition : 'archive'" :file="file" />
 </template>

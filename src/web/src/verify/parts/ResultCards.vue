@@ -2,17 +2,21 @@
 /** Shows the recomputed result for each candidate, option and proposal. */
 import { Check } from 'lucide';
 import { computed } from 'vue';
-import type { ItemResult } from '../../audit/record/decide.ts';
+import { listAttested } from '../../audit/record/report.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { meaningOf, tagOf } from '../../public/result/verdict.ts';
+import { EDITION_TEXTS, hasPrivateAreas, toVotes } from '../edition.ts';
 import { listOffers, outcomeOf, rankCandidates } from '../outcome.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
+import type { RecordView } from '../work/messages.ts';
 import MajorityBars from './MajorityBars.vue';
 
-const { items } = defineProps<{ items: readonly ItemResult[] }>();
+const { report } = defineProps<{ report: RecordView }>();
+const items = computed(() => report.items ?? []);
+const attested = computed(() => listAttested(report));
 const contests = computed(() =>
-  items.flatMap((item, index) => {
+  items.value.flatMap((item, index) => {
     if (item.type === 'matter') return [];
     const isSpecial = item.type === 'choice' && item.majority === 'special';
     const content =
@@ -24,7 +28,7 @@ const contests = computed(() =>
 );
 
 const matters = computed(() =>
-  items.flatMap((item, index) =>
+  items.value.flatMap((item, index) =>
     item.type === 'matter'
       ? [{ item, number: index + 1, tag: tagOf(outcomeOf(item)), meaning: meaningOf(outcomeOf(item)) }]
       : [],
@@ -63,9 +67,15 @@ const describeMajority = (isSpecial: boolean): Bilingual =>
           <span :class="isElected ? 'tag solid' : 'soft small'">
             <AppIcon v-if="isElected" :icon="Check" />{{ t(standing) }}
           </span>
-          <MajorityBars :part="votes" :whole="item.readings.byRule.tookPart" :needed="needed" :pale="!isElected" />
+          <MajorityBars
+            :part="toVotes(report, votes)"
+            :whole="toVotes(report, item.readings.byRule.tookPart)"
+            :needed="needed"
+            :pale="!isElected"
+          />
         </li>
       </ol>
+      <p v-if="attested.includes(number)" class="hint">{{ t(EDITION_TEXTS.attested) }}</p>
     </div>
     <div v-if="matters.length > 0" class="card">
       <div v-for="{ item, number, tag, meaning } in matters" :key="number" class="matter">
@@ -77,12 +87,15 @@ const describeMajority = (isSpecial: boolean): Bilingual =>
         <MajorityBars
           v-if="item.options[0]"
           :label="item.majority === 'special' ? VERIFY_TEXTS.threeQuarters : VERIFY_TEXTS.half"
-          :part="item.options[0].both"
-          :whole="item.readings.byRule.tookPart"
+          :part="toVotes(report, item.options[0].both)"
+          :whole="toVotes(report, item.readings.byRule.tookPart)"
           :needed="item.majority === 'special' ? 3 / 4 : 1 / 2"
           :pale="tag.tone !== 'good'"
         />
+        <p v-if="attested.includes(number)" class="hint">{{ t(EDITION_TEXTS.attested) }}</p>
       </div>
     </div>
   </section>
+  <p v-if="report.edition === 'public'" class="hint">{{ t(EDITION_TEXTS.range) }} {{ t(EDITION_TEXTS.whyRanges) }}</p>
+  <p v-else-if="hasPrivateAreas(report)" class="hint">{{ t(EDITION_TEXTS.doNotPost) }}</p>
 </template>

@@ -50,7 +50,7 @@ const cosigned = computed((): Said => {
       <tr v-for="([label, weight], index) in rows" :key="index" :class="{ part: index > 1 }">
         <th scope="row">{{ say(label) }}</th>
         <td>{{ say(people(weight.people)) }}</td>
-        <td>{{ say(area(weight.area)) }}</td>
+        <td>{{ index > 1 && report.edition === 'public' ? '–' : say(area(weight.area)) }}</td>
       </tr>
     </tbody>
   </table>

@@ -4,6 +4,7 @@ import { Check, CircleHelp, X } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import { EDITION_CHECKED } from '../edition.ts';
 import { summarize } from '../outcome.ts';
 import { isPaperOnly } from '../paper-only.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
@@ -63,6 +64,7 @@ const COMMA = bilingual('、', ', ');
         :needed="2 / 3"
       />
       <p class="hint caveat">
+        <template v-if="opened.kind === 'record'">{{ t(EDITION_CHECKED[opened.report.edition]) }}<br /></template>
         {{ t(caveat) }}
         <a
           v-if="poll && opened.kind === 'record' && !isSingleFile"

@@ -2,13 +2,13 @@
 /** The printed report. Its font shrinks until the content fits on one A4 page. */
 import { CircleCheck, CircleHelp, CircleX } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
-import { squareMetres } from '../../audit/outcome/weight.ts';
-import { grouped, moment, shortPercent } from '../../base/figures.ts';
+import { moment } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import QrCode from '../../base/QrCode.vue';
 import { hasPublicAddress, service, serviceNow } from '../../base/service.ts';
 import { bilingual, langOf, t, type Bilingual } from '../../i18n/index.ts';
-import { count } from '../figures.ts';
+import type { Votes } from '../edition.ts';
+import { areaNumber, count, share } from '../figures.ts';
 import { VERSION } from '../version.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import { isSingleFile } from '../work/start.ts';
@@ -59,7 +59,7 @@ const titles = computed(() => [
   ...(sheet.result ? [sheet.result.title] : []),
   SHEET_TEXTS.limits,
   SHEET_TEXTS.codes,
-  TEXTS.again,
+  sheet.repeat ?? TEXTS.again,
 ]);
 
 function numberTitle(title: Bilingual): string {
@@ -67,8 +67,8 @@ function numberTitle(title: Bilingual): string {
   return t(bilingual(`${NUMERALS.zh.charAt(index)}、`, `${NUMERALS.en.charAt(index)}. `)) + t(title);
 }
 
-const formatShare = (part: bigint, whole: bigint | undefined): string =>
-  whole ? ` (${shortPercent(Number(part), Number(whole))})` : '';
+const formatShare = (part: Votes['area'], whole: Votes['area'] | undefined): string =>
+  whole ? ` (${share(part, whole)})` : '';
 
 /** The font sizes to try, in points. Anything smaller is hard to read, so the report then uses a second page. */
 const FONT_SIZES = [10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5];
@@ -98,6 +98,7 @@ onMounted(() => requestAnimationFrame(fitToPage));
       </div>
       <p class="dates">
         <b v-if="service.demo" class="is-failed">{{ t(TEXTS.demo) }}</b>
+        <b v-if="sheet.restriction">{{ t(sheet.restriction) }}</b>
         <span v-if="sheet.period">{{ t(sheet.period) }}</span>
         <b>{{ t(TEXTS.checkedAt) }}</b>
       </p>
@@ -131,7 +132,7 @@ onMounted(() => requestAnimationFrame(fitToPage));
           <tr v-for="({ name, part, whole, verdict }, index) in sheet.result.figures" :key="index">
             <th scope="row" :lang="langOf(name)">{{ t(name) }}</th>
             <td>{{ count(part.people) + formatShare(part.people, whole?.people) }}</td>
-            <td>{{ squareMetres(part.area).replace(/^\d+/, grouped) + formatShare(part.area, whole?.area) }}</td>
+            <td>{{ areaNumber(part.area) + formatShare(part.area, whole?.area) }}</td>
             <td v-if="hasVerdicts"><b v-if="verdict">{{ t(verdict) }}</b></td>
           </tr>
         </tbody>
@@ -148,7 +149,7 @@ onMounted(() => requestAnimationFrame(fitToPage));
     <div class="closing">
       <QrCode v-if="!isSingleFile && hasPublicAddress()" :text="link" :label="link" />
       <div class="grow">
-        <h3>{{ numberTitle(TEXTS.again) }}</h3>
+        <h3>{{ numberTitle(sheet.repeat ?? TEXTS.again) }}</h3>
         <p>{{ t(TEXTS.open) }} <code>yepiao verify {{ sheet.file }}</code></p>
         <p v-if="sheet.expiry">{{ t(sheet.expiry) }}</p>
         <p>

@@ -2,14 +2,15 @@
 import { participation } from '../../audit/outcome/law.ts';
 import type { RecordCheck } from '../../audit/record/checks.ts';
 import type { ItemResult } from '../../audit/record/decide.ts';
-import { findReservation } from '../../audit/record/report.ts';
+import { findReservation, listAttested } from '../../audit/record/report.ts';
 import { detailsOf, keyFactsOf, notesOf, warningsOf } from '../../audit/record/warnings.ts';
 import { isWrong } from '../../audit/report.ts';
-import { shown } from '../../audit/said.ts';
+import { at, shown } from '../../audit/said.ts';
 import { day } from '../../base/figures.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { tagOf } from '../../public/result/verdict.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
+import { EDITION_CHECKED, EDITION_TEXTS, hasPrivateAreas, inPublicTerms, toVotes } from '../edition.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
 import { levels } from '../remarks.ts';
@@ -82,21 +83,29 @@ function listPassed(report: RecordView): Row[] {
     ),
   ];
 
-  const counted = bilingual(
-    '解密证明和签名有效；人数、面积按民法典第二百七十八条重算。',
-    'Proofs and signatures are valid; headcount and area were recounted under article 278.',
-  );
+  const counted =
+    report.edition === 'full'
+      ? bilingual(
+          '解密证明和签名有效；人数、面积按民法典第二百七十八条重算。',
+          'Proofs and signatures are valid; headcount and area were recounted under article 278.',
+        )
+      : bilingual(
+          '解密证明和签名有效；人数按民法典第二百七十八条重算，结论与面积的范围相符。',
+          'Proofs and signatures are valid; the headcount was recounted under article 278, and each outcome fits the area ranges.',
+        );
   return report.stage === 'counted' ? [...rows, toRow(bilingual('计票', 'Count'), counting, counted)] : rows;
 }
 
 /** Returns an agenda item's table rows, which show its votes in favour or its winners. */
-function listItemFigures(item: ItemResult, index: number): Figure[] {
-  const whole = item.readings.byRule.tookPart;
+function listItemFigures(report: RecordView, item: ItemResult, index: number): Figure[] {
+  const whole = toVotes(report, item.readings.byRule.tookPart);
   const label = (name: Bilingual): Bilingual =>
     bilingual(`${index + 1}. ${shown(item.title)}：${name.zh}`, `${index + 1}. ${shown(item.title)}: ${name.en}`);
   const verdict = tagOf(outcomeOf(item)).word;
   if (item.type === 'matter')
-    return item.options.slice(0, 1).map(({ both }) => ({ name: label(VOTES_IN_FAVOUR), part: both, whole, verdict }));
+    return item.options
+      .slice(0, 1)
+      .map(({ both }) => ({ name: label(VOTES_IN_FAVOUR), part: toVotes(report, both), whole, verdict }));
 
   const all =
     item.type === 'choice'
@@ -106,13 +115,14 @@ function listItemFigures(item: ItemResult, index: number): Figure[] {
   // If there is no winner, show the leading candidate or option.
   return (elected.length > 0 ? elected : all.slice(0, 1)).map(({ name, votes, isElected, standing }, rank) => ({
     name: rank === 0 ? label(quote(shown(name))) : quote(`\u3000\u3000${shown(name)}`),
-    part: votes,
+    part: toVotes(report, votes),
     whole,
     verdict: isElected ? standing : verdict,
   }));
 }
 
-function describeResult({ participation: turnout, items, extent }: RecordView): Sheet['result'] {
+function describeResult(report: RecordView, title: Bilingual): Sheet['result'] {
+  const { participation: turnout, items, extent } = report;
   if (!turnout || !items) return undefined;
 
   const { tookPart, entitled } = turnout;
@@ -123,9 +133,9 @@ function describeResult({ participation: turnout, items, extent }: RecordView): 
     verdict: participation(tookPart, entitled).reached ? SHEET_TEXTS.reached : SHEET_TEXTS.notReached,
   };
   return {
-    title: SHEET_TEXTS.recounted,
+    title,
     electorate: describeElectorate(quote(extent), entitled),
-    figures: [quorum, ...items.flatMap(listItemFigures)],
+    figures: [quorum, ...items.flatMap((item, index) => listItemFigures(report, item, index))],
   };
 }
 
@@ -161,8 +171,22 @@ function listNotes(report: RecordView): Bilingual[] {
   ];
 }
 
-const writeCaveat = ({ stage, log }: RecordView): Bilingual =>
+/** Says why the table has ranges, and what they leave to the full record. */
+function describeAreas(checked: RecordView, printed: RecordView): Bilingual[] {
+  if (!checked.items) return [];
+  if (printed.edition === 'full') return hasPrivateAreas(checked) ? [EDITION_TEXTS.doNotPost] : [];
+  if (checked.edition === 'full') return [EDITION_TEXTS.whyRangesAfterCheck];
+
+  const numbers = listAttested(checked);
+  if (numbers.length === 0) return [EDITION_TEXTS.whyRanges];
+
+  const items = `${numbers.length === 1 ? 'Item' : 'Items'} ${numbers.join(', ')}`;
+  return [at(`第 ${numbers.join('、')} 项`, items, EDITION_TEXTS.attested), EDITION_TEXTS.whyRanges];
+}
+
+const writeCaveat = ({ stage, log, edition }: RecordView): Bilingual =>
   joinSentences([
+    EDITION_CHECKED[edition],
     bilingual(
       '这只说明档案里的票加对了，不证明每一票都是业主本人投的。',
       'This shows that the votes were added correctly, not that the owners themselves cast them.',
@@ -267,20 +291,29 @@ function writeHeadline(opened: AuditedRecord, holds: boolean): Bilingual {
   if (reservation) return reservation;
   if (opened.report.stage !== 'counted')
     return bilingual(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
+  if (listAttested(opened.report).length > 0)
+    return bilingual(`${passed} 项检查全部通过，人数与档案一致`, `All ${passed} checks passed, and the head count agrees`);
   return bilingual(
     `${passed} 项检查全部通过，重算结果与档案一致`,
     `All ${passed} checks passed, and the recount agrees`,
   );
 }
 
-/** Builds the printed report. `conclusion` covers both the record and any saved files compared with it. */
+/**
+ * Builds the printed report. `conclusion` covers both the record and any saved files compared with it. The report is
+ * handed to owners, so by default it shows only the areas that the public gets.
+ */
 export function describePoll(
   opened: AuditedRecord,
   held: readonly Held[],
   isDamaged: boolean,
   conclusion: Bilingual,
+  areas: 'public' | 'exact' = 'public',
 ): Sheet {
   const { report, valid } = opened;
+  const isPrivate = hasPrivateAreas(report);
+  const printed = isPrivate && areas === 'public' ? inPublicTerms(report) : report;
+  const title = report.edition === 'full' ? SHEET_TEXTS.recounted : SHEET_TEXTS.result;
   const holds = valid && held.every((saved) => saved.holds);
   const parameters = report.archives[0].election?.parameters;
   const failed = nameChecks(sortChecks(opened, isDamaged).failed);
@@ -288,6 +321,7 @@ export function describePoll(
 
   return {
     subject: shown(parameters?.name ?? ''),
+    restriction: isPrivate && areas === 'exact' ? bilingual('【不得张贴】', '[Not for posting]') : undefined,
     period: valid ? describePeriod(opened) : undefined,
     tone:
       holds && !findReservation(report)
@@ -296,21 +330,22 @@ export function describePoll(
           ? 'open'
           : 'failed',
     headline: writeHeadline(opened, holds),
-    caveat: holds ? writeCaveat(report) : conclusion,
+    caveat: holds ? writeCaveat(report) : joinSentences([EDITION_CHECKED[report.edition], conclusion]),
     checked: valid ? listPassed(report) : [{ label: VERIFY_TEXTS.failures, text: names, tone: 'failed' }],
-    warnings: valid ? warningsOf(report) : [],
+    warnings: valid ? warningsOf(printed) : [],
     kept: held.map((saved) => ({
       label: VERIFY_TEXTS[saved.what],
       text: saved.said,
       tone: saved.holds ? 'passed' : wasComparisonSkipped(saved) ? 'open' : 'failed',
     })),
-    result: valid ? describeResult(report) : undefined,
-    notes: valid ? listNotes(report) : [],
+    result: valid ? describeResult(printed, title) : undefined,
+    notes: valid ? [...describeAreas(report, printed), ...listNotes(printed)] : [],
     limits: listLimits(report, held),
     codes: listCodes(opened),
-    file: 'record.zip',
+    file: isPrivate ? 'full-record.zip' : 'record.zip',
+    repeat: isPrivate ? bilingual('有完整档案就能重做', 'Anyone with the full record can repeat this check') : undefined,
     query: parameters ? `?poll=${encodeURIComponent(parameters.uuid)}` : '',
-    expiry: bilingual(
+    expiry: isPrivate ? bilingual('扫码得到的是公开档案，结果校验码相同。', 'The code opens the public record, which has the same result code.') : bilingual(
       '结果确定或表决取消 30 天后不再公开下载，请保存好文件。',
       'Keep the file: its public download ends 30 days after the poll is final or cancelled.',
     ),

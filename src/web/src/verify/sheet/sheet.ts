@@ -2,6 +2,7 @@
 import type { Weight } from '../../audit/outcome/weight.ts';
 import { shown } from '../../audit/said.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import type { Votes } from '../edition.ts';
 import { area, count } from '../figures.ts';
 
 /** `open` means that no check failed, but a receipt is unconfirmed or the result depends on staff changes. */
@@ -15,9 +16,9 @@ export interface Row {
 
 export interface Figure {
   readonly name: Bilingual;
-  readonly part: Weight;
+  readonly part: Votes;
   /** The total that percentages are based on, if known. */
-  readonly whole: Weight | undefined;
+  readonly whole: Votes | undefined;
   /** The legally required fraction, from 0 to 1. */
   readonly needed?: number;
   readonly verdict?: Bilingual | undefined;
@@ -32,6 +33,8 @@ export interface Code {
 
 export interface Sheet {
   readonly subject: string;
+  /** Says that the report must not be posted. */
+  readonly restriction?: Bilingual | undefined;
   readonly period: Bilingual | undefined;
   readonly tone: Tone;
   readonly headline: Bilingual;
@@ -54,6 +57,8 @@ export interface Sheet {
   readonly file: string;
   /** The query string for `/verify` that downloads the file again. */
   readonly query: string;
+  /** Replaces the heading that says that anyone can repeat the check. */
+  readonly repeat?: Bilingual | undefined;
   /** A note on when the download expires. */
   readonly expiry?: Bilingual;
 }
@@ -70,6 +75,7 @@ export const SHEET_TEXTS = {
   checked: bilingual('核验了什么', 'What was checked'),
   kept: bilingual('核验人留存的回执等', 'Saved copies'),
   recounted: bilingual('重算的结果', 'Recounted result'),
+  result: bilingual('核验的结果', 'Verified result'),
   limits: bilingual('本报告不能证明的事', 'What this report does not prove'),
   codes: bilingual('校验码', 'Digests'),
   fileCode: bilingual('文件校验码', 'File'),

@@ -157,7 +157,7 @@ function hasOfficialPlatform(source: Source): boolean {
 
 /** What the page shows: plain data, and no more than it needs. */
 function viewOf(report: RecordReport): RecordView {
-  const { opening, digests, leafHashes, end, election, signed, listed, ...view } = report;
+  const { opening, digests, leafHashes, end, election, signed, listed, voterAreas, ...view } = report;
   return { ...view, madeBy: opening?.credentials.madeBy };
 }
 

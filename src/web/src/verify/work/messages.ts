@@ -46,7 +46,7 @@ export type Task =
   | { readonly kind: 'reveal'; readonly text: string; readonly election: Uint8Array | undefined };
 
 /** What the page shows of a record. */
-export type RecordView = Omit<RecordReport, 'opening' | 'digests' | 'leafHashes' | 'end' | 'election' | 'signed' | 'listed'> & {
+export type RecordView = Omit<RecordReport, 'opening' | 'digests' | 'leafHashes' | 'end' | 'election' | 'signed' | 'listed' | 'voterAreas'> & {
   /** Who made the credentials. */
   readonly madeBy: 'authority' | 'service' | undefined;
   /** Whether the rules allow online votes only on an official platform. */

@@ -1,0 +1,71 @@
+/** What the page says about the two editions of a record, and which areas it may show for each. */
+import type { Edition } from '../audit/head-counts.ts';
+import { findRange, type AreaRange } from '../audit/outcome/area-bounds.ts';
+import type { Weight } from '../audit/outcome/weight.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
+import type { RecordView } from './work/messages.ts';
+
+/** A head count with its exact area, or with the range that it implies. */
+export interface Votes {
+  readonly people: bigint;
+  readonly area: bigint | AreaRange;
+}
+
+export const EDITION_NAMES: Readonly<Record<Edition, Bilingual>> = {
+  public: bilingual('公开档案', 'Public record'),
+  full: bilingual('完整档案', 'Full record'),
+};
+
+export const EDITION_CHECKED: Readonly<Record<Edition, Bilingual>> = {
+  public: bilingual(
+    '核对的是公开档案：人数是精确的，各选项的面积只有范围。',
+    'Checked: the public record, which has exact head counts and a range for each answer’s area.',
+  ),
+  full: bilingual(
+    '核对的是完整档案：人数和面积都是精确的。',
+    'Checked: the full record, which has exact head counts and areas.',
+  ),
+};
+
+export const EDITION_TEXTS = {
+  attested: bilingual(
+    '人数已核对。面积是否过半及按面积的排名，须用完整档案核对。',
+    'The head count is verified. Checking the area majority and ranking needs the full record.',
+  ),
+  range: bilingual(
+    '面积是按人数算出的范围：深色是至少，浅色是至多。',
+    'Each area is the range that its head count implies: dark for the least, and light for the most.',
+  ),
+  whyRanges: bilingual(
+    '为防止推算出各户的选择，不公布各选项的精确面积。有疑问的，可以请街道或钥匙保管人核对。',
+    "Exact areas are not published, because they could reveal a household's choice. The subdistrict office or a trustee can check them for you.",
+  ),
+  whyRangesAfterCheck: bilingual(
+    '精确面积已经核对。为防止推算出各户的选择，这里只写按人数算出的范围。',
+    "The exact areas were checked. They could reveal a household's choice, so this report shows only the ranges that the head counts imply.",
+  ),
+  doNotPost: bilingual(
+    '含精确面积，可能推算出个别住户的选择，不得张贴或转发。',
+    "The exact areas can reveal a household's choice. Do not post or share them.",
+  ),
+  printExact: bilingual('报告里写出精确面积（不得张贴）', 'Include exact areas in the report (not for posting)'),
+} satisfies Readonly<Record<string, Bilingual>>;
+
+/** Whether a record has exact areas that the public does not get. */
+export const hasPrivateAreas = ({ edition, hidesAreas }: RecordView): boolean => edition === 'full' && hidesAreas;
+
+/** Returns a full record's report with only the areas that the public gets. */
+export const inPublicTerms = (report: RecordView): RecordView => ({
+  ...report,
+  edition: 'public',
+  items: report.publicItems,
+  disclosure: report.disclosure?.inHeadCounts ?? report.disclosure,
+});
+
+/** Every total of an item must pass through this, because the audit of a public record gives each voter an area of 1. */
+export function toVotes({ edition, areaBounds }: RecordView, { people, area }: Weight): Votes {
+  if (edition === 'full') return { people, area };
+
+  const range = (areaBounds && findRange(areaBounds, people)) ?? { least: 0n, most: 0n };
+  return { people, area: range.least === range.most ? range.least : range };
+}
