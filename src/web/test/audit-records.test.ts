@@ -39,6 +39,8 @@ it.each([
   ['record-supplemented', '"verdict":'],
   ['record-corrected', '未形成有效决定'],
   ['record-annulled', '"sentences":[]'],
+  ['record-v4-full', '"area_check":"verified"'],
+  ['record-v4-public', '"area_check":"attested"'],
   ['record-formation', '"verdict":"too_few_elected"'],
 ])('%s gets the same report from both verifiers', async (name, sentence) => {
   const report = await audit(name);

@@ -8,6 +8,7 @@ import { textOf, utf8 } from '../src/crypto/bytes.ts';
 import { encode, IDENTITY } from '../src/crypto/group.ts';
 import type { ProofText } from '../src/crypto/proof.ts';
 import type { Random } from '../src/crypto/random.ts';
+import { reduce } from '../src/crypto/scalar.ts';
 import { readSavedJson } from '../src/guide/text.ts';
 import {
   assemble,
@@ -199,6 +200,7 @@ const single = keyOf({ single: custody.private_key });
 const unsigned = toDecrypt(custody.statement, {
   ...custody.tallies,
   trustees: utf8(custody.trustees),
+  needsPeopleProof: false,
   closing: undefined,
 });
 const signed = addSignature(unsigned, '', custody.signature.file);
@@ -227,6 +229,17 @@ describe('the count', () => {
       strong: JSON.parse(proof) as object,
       area: { decryption_factors: area.factors },
     });
+  });
+
+  it('adds the proof for the people alone as the last field, with a nonce of its own', () => {
+    type Proof = { proof: { challenge: string; response: string } };
+    const before = decryptSums(holder, signed);
+    const after = decryptSums(holder, { ...signed, needsPeopleProof: true });
+    expect(after.startsWith(`${before.slice(0, -1)},"strong_people":{"owner":1,"proof":`)).toBe(true);
+
+    const { strong, strong_people: ofPeople } = JSON.parse(after) as Record<'strong' | 'strong_people', Proof>;
+    const findNonce = ({ proof }: Proof): bigint => reduce(BigInt(proof.response) + holder.x * BigInt(proof.challenge));
+    expect(findNonce(ofPeople)).not.toBe(findNonce(strong));
   });
 
   it('decrypts nothing without signatures, and names the sender of an invalid one', () => {

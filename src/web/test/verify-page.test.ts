@@ -20,7 +20,8 @@ async function runAudit(bytes: Uint8Array): Promise<RecordReport> {
 }
 
 it('shows the numbers of blank and invalid paper ballots from the tally sheet', async () => {
-  const [item] = (await runAudit(record)).items ?? [];
+  const report = await runAudit(record);
+  const [item] = report.items ?? [];
   if (!item) throw new Error('the record decides nothing');
   const { turnout } = item;
   const weight = (people: bigint): Weight => ({ people, area: people * 9_000n });
@@ -31,7 +32,11 @@ it('shows the numbers of blank and invalid paper ballots from the tally sheet', 
   vi.stubGlobal('document', { documentElement: {} });
   const part: { readonly default: unknown } = await import('../src/verify/parts/ItemPart.vue');
   const page = await renderToString(
-    createSSRApp(part.default as Component, { item: { ...item, turnout: { ...turnout, both, paper } }, number: 1 }),
+    createSSRApp(part.default as Component, {
+      report,
+      item: { ...item, turnout: { ...turnout, both, paper } },
+      number: 1,
+    }),
   );
   const cells = (name: string): (string | undefined)[] =>
     [...(page.split(name)[1]?.split('</tr>')[0] ?? '').matchAll(/<td>([^<]*)/g)].map(([, text]) => text);
@@ -70,7 +75,7 @@ it('finds the record inside a filing bundle, and none inside a record', () => {
   end.writeUInt32LE(0x06054b50);
   end.writeUInt32LE(central.length + name.length, 12);
   end.writeUInt32LE(local.length + name.length + record.length, 16);
-  const found = findFiledRecord(sourceOf(Buffer.concat([local, name, record, central, name, end])));
+  const found = findFiledRecord(sourceOf(Buffer.concat([local, name, record, central, name, end])))?.source;
   expect(found && Buffer.from(found.read(0, found.size)).equals(record)).toBe(true);
   expect(findFiledRecord(sourceOf(record))).toBeUndefined();
 });

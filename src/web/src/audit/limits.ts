@@ -33,7 +33,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
     ['大家投的票是不是都在这份文件里。', 'Whether any ballot was left out.'],
     [
       '请检查整套选举档案（record.zip）；投票人请拿回执上的查票码到公开记录里查。',
-      'Check the full record, record.zip. Voters can look up their receipts in the public log.',
+      'Check the election record, record.zip. Voters can look up their receipts in the public log.',
     ],
   ),
   // Any weights are consistent in themselves.
@@ -52,7 +52,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
     ],
     [
       '整套选举档案里有更强的开票证明，请一并检查。',
-      "The full election record contains a stronger decryption proof, so verify that too.",
+      "The election record contains a stronger decryption proof, so verify that too.",
     ],
   ),
   // An archive counts once, by people or by area, and knows no paper; the law asks for both, and counts paper.
@@ -61,7 +61,7 @@ export const ARCHIVE_LIMITS: readonly Limit[] = [
     ['表决在法律上有没有通过。', 'Whether the proposal legally passed.'],
     [
       '那要看人数、面积两份文件，还要加上纸质选票；请看整套选举档案里的计票证书。',
-      'That depends on both archives (people and area) and the paper ballots. See the certificate in the full record.',
+      'That depends on both archives (people and area) and the paper ballots. See the certificate in the election record.',
     ],
   ),
   limit(

@@ -8,6 +8,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Schema } from '../../src/base/asked.ts';
 import { fileOf } from '../../src/trustee/board.ts';
 import { readCodes } from '../../src/trustee/paper.ts';
+import { unzip } from './bundle.ts';
 import { inspect, sitDown, type Clerk } from './desk.ts';
 import { expect, onTestFinished, test } from './fixtures.ts';
 import { download, Guest, invite, offlinePageUrl, PASSPHRASE } from './guest.ts';
@@ -96,6 +97,9 @@ test('four trustees make a joint key, and three of them decrypt the tally', asyn
     });
   const fetchPublic = async (path: string, name: string): Promise<void> =>
     writeFileSync(tempPath(name), await program.bytes(`/api/v1/public/polls/${stage.poll}/${path}`));
+
+  const fetchFullRecord = async (name: string): Promise<void> =>
+    writeFileSync(tempPath(name), await stage.downloadFullRecord());
 
   /** Downloads all messages into the CLI's folder. */
   async function fetchMessages(): Promise<number> {
@@ -261,7 +265,6 @@ test('four trustees make a joint key, and three of them decrypt the tally', asyn
     await wang.pick('放进防改码', checkpoint);
     await wang.waitForText('就是当时的那些');
     await wang.waitForText('作废的电子选票 0 张');
-    await wang.waitForText('用手机投票的只有 1 人：合计就是这个人的选择');
     await wang.inspect('trustee-sign');
     const [posted] = await Promise.all([
       wang.page.context().waitForEvent('page'),
@@ -270,12 +273,17 @@ test('four trustees make a joint key, and three of them decrypt the tally', asyn
     for (const page of [wang.page, posted]) await page.getByText('80.56').first().waitFor();
     await posted.close();
 
-    await fetchPublic('record', 'record.zip');
+    await fetchPublic('record', 'public.zip');
+    await fetchFullRecord('record.zip');
     writeFileSync(tempPath('damaged.zip'), readFileSync(tempPath('record.zip')).fill(0, 5000, 5020));
     writeFileSync(tempPath('false.txt'), readFileSync(checkpoint, 'utf8').replace(/\n\d+\n/, '\n0\n'));
     await li.openTab();
     await li.pick('放进收到的文件', [li.key, await fileForLi()]);
     await li.typePassphrase();
+    await li.pick('放进收到的文件', tempPath('public.zip'));
+    await li.waitForText('请向负责人要完整档案');
+    expect(await li.page.getByText('不要签名').count()).toBe(0);
+    expect(await li.page.getByRole('button', { name: '签名' }).count()).toBe(0);
     for (const files of [
       [tempPath('damaged.zip')],
       [tempPath('record.zip'), tempPath('false.txt')],
@@ -331,7 +339,7 @@ test('four trustees make a joint key, and three of them decrypt the tally', asyn
     await li.pick('放进收到的文件', await fileForLi());
     await li.press('开票');
     await sendFileFromLi('part-2.json');
-    await fetchPublic('record', 'signed.zip');
+    await fetchFullRecord('signed.zip');
     expect(runTrustee('decrypt', wang.key, tempPath('signed.zip'), '--out', tempPath('1.part'))).toContain(
       'Your partial decryption is ready',
     );
@@ -345,15 +353,16 @@ test('four trustees make a joint key, and three of them decrypt the tally', asyn
     await wang.waitForText('人数够了，不用来');
     for (const own of [wang, li, zhao]) await own.leave();
     expect([...chair.complaints, ...chair.outside]).toEqual([]);
-    await fetchPublic('record', 'counted.zip');
+    await fetchFullRecord('counted.zip');
     // `run` throws on a non-zero exit code, so this also checks that the record is valid.
     expect(JSON.parse(run(['verify', '--json', tempPath('counted.zip')]))).toMatchObject({ stage: 'counted' });
   });
 
   await test.step('the independent tool accepts both archives', async (step) => {
     step.skip(!TOOL, 'needs belenios-tool');
+    const files = unzip(readFileSync(tempPath('counted.zip')));
     for (const name of ['people', 'area']) {
-      await fetchPublic(`${name}.bel`, `tool/${stage.poll}.bel`);
+      writeFileSync(tempPath(`tool/${stage.poll}.bel`), files.get(`${name}.bel`) ?? '');
       expect(() => runTool(['election', 'verify'])).not.toThrow();
     }
   });

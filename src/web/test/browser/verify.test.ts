@@ -249,6 +249,50 @@ test.describe('a good record', () => {
   });
 });
 
+test.describe('the two editions', () => {
+  for (const size of SIZES.slice(1)) {
+    test(`a public record is green, and has only ranges for the answers, at ${size.width} pixels`, async () => {
+      const { page, context, complaints } = await visit('/verify', size);
+      for (const name of ['election', 'doubts', 'proposal']) {
+        await page.reload();
+        await audit(page, 'record.zip', bytesOf(`v4-${name}-public.zip`));
+        await shoot(page, `public-${name}-${size.width}`);
+        for (const fold of await page.locator('summary').all()) await fold.click();
+        // The audit gives every voter an area of 0.01 m².
+        expect(await page.innerText('main'), name).not.toMatch(/\b0\.0[1-9]\b|area\.bel/);
+      }
+
+      expect(await page.locator('.verdict.passed').innerText()).toMatch(/全部检查通过[^]*核对的是公开档案/);
+      expect(await page.locator('.warnings').count()).toBe(0);
+      expect(await page.locator('.results').innerText()).toMatch(/\d–[\d,]+ ㎡[^]*人数已核对。面积是否过半/);
+      expect(await page.locator('.results .meter > .possible').count()).toBe(1);
+      expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+      expect(await printReport(page, 'public-edition')).toMatch(/36 项检查全部通过，人数与档案一致[^]*核对的是公开档案/);
+      expect(complaints).toEqual([]);
+      await context.close();
+    });
+  }
+
+  test('a full record shows exact areas, but prints them only on request', async () => {
+    const { page, context } = await visit('/verify', SIZES[2]);
+    await audit(page, 'full-record.zip', bytesOf('v4-proposal-full.zip'));
+    await shoot(page, 'full-edition');
+    expect(await page.locator('.verdict.passed').innerText()).toContain('核对的是完整档案');
+    expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+    const [area = 'none'] = /[\d,]+\.\d\d/.exec(await page.locator('.results').innerText()) ?? [];
+
+    const usual = await printReport(page, 'full-edition-ranges');
+    expect(usual).toMatch(/重算结果与档案一致[^]*核对的是完整档案[^]*精确面积已经核对/);
+    expect(usual).not.toContain(area);
+
+    await page.getByLabel('报告里写出精确面积').check();
+    const exact = await printReport(page, 'full-edition-exact');
+    expect(exact).toContain(area);
+    expect(exact).toContain('【不得张贴】');
+    await context.close();
+  });
+});
+
 test.describe('a ballot is looked up in the record', () => {
   const answer = (page: Page) => page.locator('.lookup [role=status]');
   async function find(page: Page, typed: string): Promise<string> {

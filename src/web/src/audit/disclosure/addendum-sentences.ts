@@ -10,7 +10,11 @@ const NOTICE_UNPROVEN = bilingual(
   'Photos of the meeting notice were missing when voting began, so its time on the notice boards is unknown. The notice period is counted from online publication.',
 );
 
-function summarize(addendum: Addendum, { noun, measure, singular, capitalized }: Returned, edition: Edition): Bilingual {
+function summarize(
+  addendum: Addendum,
+  { noun, measure, singular, capitalized }: Returned,
+  edition: Edition,
+): Bilingual {
   const names = joinNames('names' in addendum ? addendum.names : []);
   const count = 'count' in addendum ? addendum.count : 0;
 

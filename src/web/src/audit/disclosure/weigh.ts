@@ -76,7 +76,11 @@ export function weighItems(result: CurrentResult, facts: Facts): ItemDisclosure[
 }
 
 /** Head counts cannot show that an outcome is safe from anything that the service left out. */
-function listEffects({ facts: signed, effects }: Attested, facts: Facts, { entitled, tookPart }: Participation): Effect[] {
+function listEffects(
+  { facts: signed, effects }: Attested,
+  facts: Facts,
+  { entitled, tookPart }: Participation,
+): Effect[] {
   const sums = sumAll(facts, entitled);
   const signedSums = sumAll(signed, entitled);
   const hasMoreDoubts =

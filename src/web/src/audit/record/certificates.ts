@@ -37,7 +37,12 @@ function writeSupersession(rulings: readonly Ruling[], count: number): JsonObjec
 }
 
 /** Returns no fault if the certificate is missing, which is reported where it is looked up. */
-function compareExact(work: Work, certified: Certified, count: number, items: readonly ItemResult[]): CertificateFault[] {
+function compareExact(
+  work: Work,
+  certified: Certified,
+  count: number,
+  items: readonly ItemResult[],
+): CertificateFault[] {
   const next = work.rulings[count];
   const bytes = next ? utf8(next.superseded) : work.exactCertificate;
   if (!bytes) return [];
@@ -58,7 +63,12 @@ interface PublicComparison {
   readonly items?: readonly ItemResult[];
 }
 
-function comparePublic(work: Work, certified: Certified, count: number, items: readonly ItemResult[]): PublicComparison {
+function comparePublic(
+  work: Work,
+  certified: Certified,
+  count: number,
+  items: readonly ItemResult[],
+): PublicComparison {
   const next = work.writtenRulings[count];
   const bytes = next ? utf8(next.superseded) : work.files.get(CERTIFICATE);
   if (!bytes || !work.turnout) return { faults: [] };
@@ -105,6 +115,7 @@ export function checkCertificate(
   const compared = work.hasEditions ? comparePublic(work, certified, count, items) : { faults: [] };
 
   const file = count < work.rulings.length ? RULINGS : CERTIFICATE;
-  for (const { check, said } of [...faults, ...compared.faults]) work.fail(count === 0 ? check : 'certificate', file, said);
+  for (const { check, said } of [...faults, ...compared.faults])
+    work.fail(count === 0 ? check : 'certificate', file, said);
   return compared.items;
 }

@@ -73,6 +73,9 @@ export function checkRulings(work: Work, original: Count, basis: Basis): Count {
   }
 
   const annulled = listAnnulled(rulings);
-  const mark = (item: ItemResult, position: number): ItemResult => ({ ...item, isAnnulled: annulled.includes(position) });
+  const mark = (item: ItemResult, position: number): ItemResult => ({
+    ...item,
+    isAnnulled: annulled.includes(position),
+  });
   return { sheet: current.sheet, items: current.items.map(mark), publicItems: current.publicItems?.map(mark) };
 }

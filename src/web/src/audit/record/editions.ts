@@ -123,7 +123,9 @@ export const openRecount = (work: Work, keys: Keys, bytes: Uint8Array): Sheet =>
 
 /** Opens `paper.json`, with the areas that this edition has. */
 export const openPaper = (work: Work, keys: Keys, bytes: Uint8Array): Sheet =>
-  work.hasEditions && work.edition === 'full' ? openExactSheet(work, keys, bytes).content : openRecount(work, keys, bytes);
+  work.hasEditions && work.edition === 'full'
+    ? openExactSheet(work, keys, bytes).content
+    : openRecount(work, keys, bytes);
 
 function findExactCertificate(work: Work, keys: Keys, publicCertificate: Uint8Array): string {
   const payload = new Reader(openJws('public-certificate', keys.certificate, publicCertificate));
@@ -171,7 +173,9 @@ export function loadRulings(work: Work, { opening }: Setup): void {
     work.rulings = exact.value;
     work.writtenRulings = written;
   }
-  work.exactCertificate = work.parse('certificate', CERTIFICATE, (bytes) => utf8(findExactCertificate(work, keys, bytes)));
+  work.exactCertificate = work.parse('certificate', CERTIFICATE, (bytes) =>
+    utf8(findExactCertificate(work, keys, bytes)),
+  );
 }
 
 function addApprovals(lines: readonly Line[], payload: Json): Line[] {

@@ -17,9 +17,16 @@ export function openContainer(source: Source): Container | NotARecord {
   }
 }
 
-/** Finds `record.zip` in a filing bundle. Returns undefined if the source is already a record. */
-export const findFiledRecord = (source: Source): Source | undefined =>
-  typeof openContainer(source) === 'string' ? findStored(source, 'record.zip') : undefined;
+/** Finds the fullest record in a filing bundle. Returns undefined if the source is already a record. */
+export function findFiledRecord(bundle: Source): { readonly name: string; readonly source: Source } | undefined {
+  if (typeof openContainer(bundle) !== 'string') return undefined;
+
+  for (const name of ['full-record.zip', 'record.zip']) {
+    const source = findStored(bundle, name);
+    if (source) return { name, source };
+  }
+  return undefined;
+}
 
 /** Returns the total size in bytes declared by a record's file headers, or 0 if the source is not a record. */
 export function recordSize(source: Source): number {

@@ -96,7 +96,8 @@ export function readPublicSupplement(bytes: Uint8Array, { keys }: NonNullable<Se
   };
 }
 
-const describeMismatch = (field: string): Bilingual => bilingual(`${field}：与档案不符`, `${field}: does not match the record`);
+const describeMismatch = (field: string): Bilingual =>
+  bilingual(`${field}：与档案不符`, `${field}: does not match the record`);
 
 export function checkSupplement(work: Work, { opening }: Setup, atCount: Facts = NO_FACTS): Supplement | undefined {
   const expected = work.digests.get(CERTIFICATE);
@@ -135,6 +136,7 @@ export function checkEffects(work: Work, { signed, attested }: Supplement, resul
   const { effects } = attested;
   const agrees =
     effects.length === result.items.length &&
-    (work.edition === 'public' || weighItems(result, signed).every((item, index) => isSameEffect(item, effects[index])));
+    (work.edition === 'public' ||
+      weighItems(result, signed).every((item, index) => isSameEffect(item, effects[index])));
   if (!agrees) work.fail('certificate', SUPPLEMENT, describeMismatch('items'));
 }

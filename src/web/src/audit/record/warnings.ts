@@ -8,7 +8,10 @@ import type { Loss } from './losses.ts';
 import type { LostVotes } from './lost.ts';
 import type { RecordReport } from './report.ts';
 
-type Findings = Pick<RecordReport, 'edition' | 'disclosure' | 'items' | 'losses' | 'lostVotes' | 'remarks' | 'voids' | 'envelopes'>;
+type Findings = Pick<
+  RecordReport,
+  'edition' | 'disclosure' | 'items' | 'losses' | 'lostVotes' | 'remarks' | 'voids' | 'envelopes'
+>;
 
 const HOUR = 3_600_000;
 /** This leaves room for the longest reason and names in a ruling. */

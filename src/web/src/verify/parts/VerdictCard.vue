@@ -64,7 +64,9 @@ const COMMA = bilingual('、', ', ');
         :needed="2 / 3"
       />
       <p class="hint caveat">
-        <template v-if="opened.kind === 'record'">{{ t(EDITION_CHECKED[opened.report.edition]) }}<br /></template>
+        <template v-if="opened.kind === 'record'">
+          {{ t(EDITION_CHECKED[opened.report.edition]) }}<br />
+        </template>
         {{ t(caveat) }}
         <a
           v-if="poll && opened.kind === 'record' && !isSingleFile"

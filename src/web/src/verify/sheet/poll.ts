@@ -5,7 +5,7 @@ import type { ItemResult } from '../../audit/record/decide.ts';
 import { findReservation, listAttested } from '../../audit/record/report.ts';
 import { detailsOf, keyFactsOf, notesOf, warningsOf } from '../../audit/record/warnings.ts';
 import { isWrong } from '../../audit/report.ts';
-import { at, shown } from '../../audit/said.ts';
+import { shown } from '../../audit/said.ts';
 import { day } from '../../base/figures.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { tagOf } from '../../public/result/verdict.ts';
@@ -181,7 +181,8 @@ function describeAreas(checked: RecordView, printed: RecordView): Bilingual[] {
   if (numbers.length === 0) return [EDITION_TEXTS.whyRanges];
 
   const items = `${numbers.length === 1 ? 'Item' : 'Items'} ${numbers.join(', ')}`;
-  return [at(`第 ${numbers.join('、')} 项`, items, EDITION_TEXTS.attested), EDITION_TEXTS.whyRanges];
+  const { zh, en } = EDITION_TEXTS.attested;
+  return [bilingual(`第 ${numbers.join('、')} 项：${zh}`, `${items}: ${en}`), EDITION_TEXTS.whyRanges];
 }
 
 const writeCaveat = ({ stage, log, edition }: RecordView): Bilingual =>
@@ -292,7 +293,10 @@ function writeHeadline(opened: AuditedRecord, holds: boolean): Bilingual {
   if (opened.report.stage !== 'counted')
     return bilingual(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
   if (listAttested(opened.report).length > 0)
-    return bilingual(`${passed} 项检查全部通过，人数与档案一致`, `All ${passed} checks passed, and the head count agrees`);
+    return bilingual(
+      `${passed} 项检查全部通过，人数与档案一致`,
+      `All ${passed} checks passed, and the head count agrees`,
+    );
   return bilingual(
     `${passed} 项检查全部通过，重算结果与档案一致`,
     `All ${passed} checks passed, and the recount agrees`,
@@ -343,11 +347,18 @@ export function describePoll(
     limits: listLimits(report, held),
     codes: listCodes(opened),
     file: isPrivate ? 'full-record.zip' : 'record.zip',
-    repeat: isPrivate ? bilingual('有完整档案就能重做', 'Anyone with the full record can repeat this check') : undefined,
+    repeat: isPrivate
+      ? bilingual('有完整档案就能重做', 'Anyone with the full record can repeat this check')
+      : undefined,
     query: parameters ? `?poll=${encodeURIComponent(parameters.uuid)}` : '',
-    expiry: isPrivate ? bilingual('扫码得到的是公开档案，结果校验码相同。', 'The code opens the public record, which has the same result code.') : bilingual(
-      '结果确定或表决取消 30 天后不再公开下载，请保存好文件。',
-      'Keep the file: its public download ends 30 days after the poll is final or cancelled.',
-    ),
+    expiry: isPrivate
+      ? bilingual(
+          '扫码得到的是公开档案，结果校验码相同。',
+          'The code opens the public record, which has the same result code.',
+        )
+      : bilingual(
+          '结果确定或表决取消 30 天后不再公开下载，请保存好文件。',
+          'Keep the file: its public download ends 30 days after the poll is final or cancelled.',
+        ),
   };
 }

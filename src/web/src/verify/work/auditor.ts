@@ -94,7 +94,7 @@ export class Auditor {
     const evidence = isArchive || isFiled ? undefined : auditEvidence(source);
     if (evidence) return { kind: 'evidence', report: evidence, digest: digestSource(source) };
     const filed = isArchive || isFiled ? undefined : findFiledRecord(source);
-    if (filed) return this.audit(filed, `${name} › record.zip`, true);
+    if (filed) return this.audit(filed.source, `${name} › ${filed.name}`, true);
     const total = isArchive ? source.size : recordSize(source);
     const progress = ({ bytes, ballots }: { bytes: number; ballots: number }): void =>
       this.reply({ kind: 'progress', bytes, total, ballots });

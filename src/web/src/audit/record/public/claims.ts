@@ -6,7 +6,16 @@ import type { Approval, Majority } from '../../outcome/law.ts';
 import type { MatterVerdict } from '../../outcome/matter.ts';
 import type { Weight } from '../../outcome/weight.ts';
 import type { AreaCheck, CommitteeResult, ItemResult } from '../decide.ts';
-import { isCertain, judgeMajority, judgeQuorum, judgeRank, spanOf, type Possible, type Rank, type Span } from './ranges.ts';
+import {
+  isCertain,
+  judgeMajority,
+  judgeQuorum,
+  judgeRank,
+  spanOf,
+  type Possible,
+  type Rank,
+  type Span,
+} from './ranges.ts';
 
 /** What the items of a poll share. */
 export interface PollFigures {
@@ -74,7 +83,8 @@ class Figures {
     if (!hasQuorum) return isQuorumCertain;
 
     ensure((verdict === 'carried') === (winners === 1));
-    const isRejectionCertain = winners === 1 || this.checkMajority('ordinary', approvals.length, verdict === 'rejected');
+    const isRejectionCertain =
+      winners === 1 || this.checkMajority('ordinary', approvals.length, verdict === 'rejected');
     return isQuorumCertain && areApprovalsCertain && isRejectionCertain;
   }
 
@@ -98,7 +108,8 @@ class Figures {
     }
 
     const isStruck = (position: number): boolean => struck.some(({ candidate }) => candidate === position);
-    const qualifies = (position: number): boolean => reading.approvals[position]?.carried === true && !isStruck(position);
+    const qualifies = (position: number): boolean =>
+      reading.approvals[position]?.carried === true && !isStruck(position);
     const groups = listGroups(reading, this.options.length);
     const placed = groups.flat();
     ensure(placed.every(qualifies) && new Set(placed).size === placed.length);
@@ -113,7 +124,9 @@ class Figures {
     const isOut = (position: number): boolean =>
       (certainApprovals[position] === true && !qualifies(position)) ||
       (isFull && placed.every((ahead) => this.rank(ahead, position).worst < 0));
-    return isQuorumCertain && isOrderCertain && placed.every((position) => certainApprovals[position]) && rest.every(isOut);
+    return (
+      isQuorumCertain && isOrderCertain && placed.every((position) => certainApprovals[position]) && rest.every(isOut)
+    );
   }
 
   private votes(option: number): Span {

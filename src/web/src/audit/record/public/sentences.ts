@@ -133,7 +133,10 @@ function describeChoice(poll: PollFigures, item: ChoiceResult, reading: ChoiceRe
   const offers = reading.approvals.map((approval, offer) => {
     const name = names[offer] ?? '';
     const { votes, standing } = describeVotes(poll, item.majority, votesFor(item, offer), approval, reading);
-    return bilingual(`“${name}”得到 ${votes.zh}同意，${standing.zh}。`, `“${name}”: ${votes.en} in favour, ${standing.en}.`);
+    return bilingual(
+      `“${name}”得到 ${votes.zh}同意，${standing.zh}。`,
+      `“${name}”: ${votes.en} in favour, ${standing.en}.`,
+    );
   });
   return [choiceSentence(item.title, names, reading, against, bothExceedHalf), ...offers];
 }
@@ -175,10 +178,19 @@ function describeElection(poll: PollFigures, item: CommitteeResult, reading: Com
 export function describePublicItem(poll: PollFigures, item: ItemResult, blank: BlankRule): Bilingual[] {
   switch (item.type) {
     case 'matter':
-      return sentencesOf(item.readings, blank, (own) => [describeTurnout(poll, own), ...describeMatter(poll, item, own)]);
+      return sentencesOf(item.readings, blank, (own) => [
+        describeTurnout(poll, own),
+        ...describeMatter(poll, item, own),
+      ]);
     case 'choice':
-      return sentencesOf(item.readings, blank, (own) => [describeTurnout(poll, own), ...describeChoice(poll, item, own)]);
+      return sentencesOf(item.readings, blank, (own) => [
+        describeTurnout(poll, own),
+        ...describeChoice(poll, item, own),
+      ]);
     case 'committee':
-      return sentencesOf(item.readings, blank, (own) => [describeTurnout(poll, own), ...describeElection(poll, item, own)]);
+      return sentencesOf(item.readings, blank, (own) => [
+        describeTurnout(poll, own),
+        ...describeElection(poll, item, own),
+      ]);
   }
 }

@@ -45,7 +45,9 @@ export const writePublicParticipation = ({ entitled, tookPart, electronic, paper
 
 /** Computes the turnout from a full record. */
 export function toPublicTurnout(exact: Participation, history: History, list: CredentialList): PublicTurnout {
-  const areas = [...counting(history), ...history.papers].flatMap(({ credential }) => list.find(credential)?.weight ?? []);
+  const areas = [...counting(history), ...history.papers].flatMap(
+    ({ credential }) => list.find(credential)?.weight ?? [],
+  );
   return {
     participation: { ...withUnitAreas(exact), entitled: exact.entitled, tookPart: exact.tookPart },
     areas: sortAreas(areas),
@@ -59,7 +61,11 @@ export const isSameTurnout = (one: PublicTurnout, other: PublicTurnout): boolean
  * Whether a turnout has the head counts of `counted`, and areas that different voters on the roll own. Only a full
  * record shows that they are the right voters.
  */
-export function isPossibleTurnout({ participation, areas }: PublicTurnout, counted: Participation, roll: MaskedRoll): boolean {
+export function isPossibleTurnout(
+  { participation, areas }: PublicTurnout,
+  counted: Participation,
+  roll: MaskedRoll,
+): boolean {
   const listed = sortAreas(roll.voters.map(({ area }) => BigInt(area)));
   const entitled = totalOf(toAreaBounds(listed));
   const tookPart = totalOf(toAreaBounds(areas));
