@@ -179,6 +179,7 @@ impl Chinese for DecryptFault {
             Self::Json(fault) => fault.zh(),
             Self::OtherStatement => "是为另一份声明做的".to_owned(),
             Self::Share(fault) => fault.zh(),
+            Self::NoPeopleProof => "缺少人数的解密证明，请重新下载保管人用的程序".to_owned(),
             Self::Strong(fault) => fault.zh(),
         }
     }

@@ -108,6 +108,7 @@ impl Chinese for LogProblem {
                 format!("{what}没有写、太长，或有看不见的字符（程序原话：{fault}）")
             }
             Self::SheetBeforeClose => "截止以后才能清点纸质选票".to_owned(),
+            Self::FactsBeforeClose => "截止以后才能写入情况说明".to_owned(),
             Self::SheetAgain(index) => format!("第 {index} 条已经有纸质选票计票单"),
             Self::OfficialOnly => "按规则只能在官方平台上电子投票，这里不收电子选票".to_owned(),
             Self::Late => "截止时间以后的选票".to_owned(),

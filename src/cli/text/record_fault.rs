@@ -83,6 +83,17 @@ impl Chinese for RecordFault {
             }
             Self::NoShare(owner) => format!("第 {owner} 位保管人：档案里没有他解密的数据"),
             Self::Certificate(fault) => fault.zh(),
+            Self::OtherFormat(index) => format!("第 {index} 条：这种格式的档案里不能有这样的记录"),
+            Self::PackageVersion => "这种格式的档案里不能有第 3 版的公告内容".to_owned(),
+            Self::NoFacts => "计票单之前没有写入情况说明".to_owned(),
+            Self::OtherTurnout(index) => format!("与公开记录第 {index} 条里的校验码不符"),
+            Self::PaperOnly(index) => format!("第 {index} 条：只用纸质选票的表决里有电子选票"),
+            Self::Documents => "各行应按顺序排列，不能重复".to_owned(),
+            Self::NoExactDocument => "缺少对应的带精确面积的文件".to_owned(),
+            Self::UnnamedDocument => "有一份文件是档案里没有提到的".to_owned(),
+            Self::EditionsDiffer => "与对应的带精确面积的文件不符".to_owned(),
+            Self::Approval(index) => format!("第 {index} 条的见证人与投票渠道的记录对不上"),
+            Self::Supplement(field) => format!("{field}：与档案不符"),
             Self::Read(reason) => format!("读不出来（系统原话：{reason}）"),
         }
     }

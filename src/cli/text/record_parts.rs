@@ -117,6 +117,7 @@ impl Chinese for LineProblem {
             Self::Order(index) => format!("序号 {index} 没有大于前一行"),
             Self::Minute => "时间没有取整到分钟".to_owned(),
             Self::NotAttested => "没有写见证人或协助人".to_owned(),
+            Self::NotPublic => "这种格式的档案里，这里不能写见证人".to_owned(),
             Self::Attestors => {
                 format!("见证人应是 1 到 {MAX_ATTESTORS} 个不同的名字，每个不超过 {MAX_NAME} 字")
             }
@@ -202,6 +203,10 @@ impl Chinese for CertificateFault {
         match self {
             Self::NotCounted => "公开记录里没有计票单".to_owned(),
             Self::Roll => "名册的合计与名单不符".to_owned(),
+            Self::Turnout => "有的人数多于参加表决的人数".to_owned(),
+            Self::Impossible { item } => {
+                format!("第 {} 项：按这些人数，不可能有这样的结果", item.saturating_add(1))
+            }
             Self::Decide(fault) => fault.zh(),
             Self::Jws(fault) => fault.zh(),
             Self::Differs(difference) => difference.zh(),
