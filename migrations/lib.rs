@@ -109,6 +109,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (114, "first-meetings", include_str!("0114-first-meetings.sql")),
     (120, "roll-checksums", include_str!("0120-roll-checksums.sql")),
     (123, "flood-indexes", include_str!("0123-flood-indexes.sql")),
+    (124, "record-editions", include_str!("0124-record-editions.sql")),
 ];
 
 #[cfg(test)]

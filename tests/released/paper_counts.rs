@@ -44,6 +44,12 @@ pub(crate) fn finish_count(poll: &Poll<'_>) {
     assert_verdict(poll, "carried");
 }
 
+fn hold_proposed_recount(service: &Service, poll: &Poll<'_>) {
+    poll.tellers[1].send("POST", &poll.path("rulings/1/confirm"), &[], b"");
+    enter_totals(poll, &poll.tellers[0], AGAINST);
+    finish_recount(service, poll);
+}
+
 fn finish_recount(service: &Service, poll: &Poll<'_>) {
     enter_totals(poll, &poll.chair, AGAINST);
     poll.seal_sheet([&poll.tellers[0], &*poll.chair]);
@@ -72,15 +78,21 @@ pub(crate) fn a_half_typed_paper_count_can_be_finished(stored: &Stored) {
     assert_eq!(current["method"], "independent");
 
     finish_count(&poll);
+    poll.chair.change("POST", &poll.path("publish-result"), &json!({}));
+    let recount =
+        json!({ "kind": "recount", "reason": "票数抄反了", "witnesses": ["见证甲", "见证乙"] });
+    poll.tellers[0].post(&poll.path("rulings"), &recount);
+
+    hold_proposed_recount(&service, &poll);
+    poll.assert_public_edition("public");
 }
 
 pub(crate) fn a_proposed_recount_can_be_confirmed_and_held(stored: &Stored) {
     let service = opened_with(stored, LIKE_A_LAPTOP);
     let poll = Poll::new(&service, stored.folder());
 
-    poll.tellers[1].send("POST", &poll.path("rulings/1/confirm"), &[], b"");
-    enter_totals(&poll, &poll.tellers[0], AGAINST);
-    finish_recount(&service, &poll);
+    hold_proposed_recount(&service, &poll);
+    poll.assert_public_edition("full");
 }
 
 pub(crate) fn a_running_recount_keeps_the_first_counters_totals(stored: &Stored) {

@@ -345,6 +345,16 @@ impl<'s> Poll<'s> {
         serde_json::from_str(&yepiao(self.folder, &["verify", "result.zip", "--json"])).unwrap()
     }
 
+    /// Asserts which edition the public gets, and that the chair's full record verifies too.
+    #[track_caller]
+    pub(crate) fn assert_public_edition(&self, edition: &str) {
+        assert_eq!(self.verify_record()["edition"], edition);
+
+        fs::write(self.folder.join("full.zip"), self.chair.download(&self.path("record"))).unwrap();
+        let report = yepiao(self.folder, &["verify", "full.zip", "--json"]);
+        assert_eq!(serde_json::from_str::<Value>(&report).unwrap()["edition"], "full");
+    }
+
     /// Each trustee gets a new link, checks and signs the record, and submits a partial decryption.
     pub(crate) fn opens_sums(&self, trustees: &[Trustee]) {
         let links: Vec<String> = trustees

@@ -118,7 +118,11 @@ pub(crate) fn run_until_filed(service: &Service, poll: &Poll<'_>, turnout: u64) 
 pub(crate) fn the_poll_elects_its_committee(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
+    // Every stored poll that had closed had also logged its tally sheet.
+    let has_sheet = ["closed", "counted", "published", "final"].contains(&poll.state().as_str());
+
     assert_elects_committee(stored, &service, &poll);
+    poll.assert_public_edition(if has_sheet { "full" } else { "public" });
 }
 
 /// Runs the poll to its end, and checks its record and the new committee.

@@ -1,5 +1,5 @@
 //! Reasons in local law why a correctly counted result may not be the last word. They accompany the
-//! result on pages and printouts, but are not part of the signed record.
+//! result on pages and printouts, and a record of version 4 signs them.
 
 use yepiao_election::language::Text;
 
@@ -37,12 +37,15 @@ impl MissingRules {
 }
 
 impl Caveat {
+    /// The code of the only caveat that a later vote can lift.
+    pub const RULES_NOT_ADOPTED: &str = "rules_not_adopted";
+
     /// The code of the warning before a step.
     pub const fn code(&self) -> &'static str {
         match self {
             Self::Partial => "partial_result",
             Self::UnsupportedPlace(_) => "unsupported_place",
-            Self::RulesNotAdopted { .. } => "rules_not_adopted",
+            Self::RulesNotAdopted { .. } => Self::RULES_NOT_ADOPTED,
             Self::PhoneVotes { .. } => "official_platform",
         }
     }

@@ -21,6 +21,10 @@ pub struct PollMeaning {
     pub is_paper_only: Option<bool>,
     /// Whether paper ballots carry the owner's signature. `None` means that they are secret.
     pub ballot: Option<BallotKind>,
+    /// Whether the announced package promises to post each flat's choice. `None` if an earlier
+    /// version announced it, and meaningless before the announcement.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub posts_choices: Option<bool>,
     /// Whether staff chose phone votes after the warning that local law prescribes its own platform.
     pub is_warned_of_platform: bool,
     /// Each item's metadata, in ballot order. May be shorter than the agenda.

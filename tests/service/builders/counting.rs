@@ -133,29 +133,34 @@ impl Open<'_> {
         self.poll.comes_to("counted");
     }
 
+    /// Checks both archives with every available verifier, and returns their names and digests.
+    pub(crate) fn verify_archives(&self) -> [(&'static str, Digest); 2] {
+        let folder = tempfile::tempdir().unwrap();
+        let people = self.server.get(&self.path("people.bel")).bytes;
+        let area = read_from_record(&self.download_full_record(), "area.bel");
+
+        [("people.bel", people), ("area.bel", area)].map(|(name, archive)| {
+            let file = folder.path().join(name);
+            std::fs::write(&file, &archive).unwrap();
+            program(&["verify", file.to_str().unwrap()]).ok();
+            verify_with_belenios(&file);
+            (name, Digest::of(&archive))
+        })
+    }
+
     /// Returns the result after checking the record and archives with every available verifier.
     pub(crate) fn result(&self) -> Value {
         let result = self.server.get(&self.path("result")).ok(200);
         let counted = self.record(RecordStage::Counted);
 
-        let folder = tempfile::tempdir().unwrap();
-        let save = |name: &str, bytes: &[u8]| {
-            let file = folder.path().join(name);
-            std::fs::write(&file, bytes).unwrap();
-            file
-        };
         let record = self.server.get(&self.path("record")).bytes;
         assert_eq!(result["record_digest"], Digest::of(&record).to_string());
-        program(&["verify", save("record.zip", &record).to_str().unwrap()]).ok();
+        let file = tempfile::Builder::new().suffix(".zip").tempfile().unwrap().into_temp_path();
+        std::fs::write(&file, record).unwrap();
+        program(&["verify", file.to_str().unwrap()]).ok();
 
-        let people = self.server.get(&self.path("people.bel")).bytes;
-        let area = read_from_record(&self.download_full_record(), "area.bel");
-        for (name, archive) in [("people.bel", people), ("area.bel", area)] {
-            assert_eq!(result["certified"]["files"][name], Digest::of(&archive).to_string());
-
-            let file = save(name, &archive);
-            program(&["verify", file.to_str().unwrap()]).ok();
-            verify_with_belenios(&file);
+        for (name, digest) in self.verify_archives() {
+            assert_eq!(result["certified"]["files"][name], digest.to_string());
         }
 
         let certificate = self.server.get(&self.path("certificate.jws"));
@@ -170,9 +175,10 @@ impl Open<'_> {
             .zip(&expected.items)
             .map(|(position, item)| item.clone().in_force(annulled.contains(&position.into())))
             .collect();
-        assert_eq!(result["certified"]["items"], serde_json::to_value(in_force).unwrap());
+        let exact = self.exact_result();
+        assert_eq!(exact["certified"]["items"], serde_json::to_value(in_force).unwrap());
         assert_eq!(
-            result["certified"]["participation"],
+            exact["certified"]["participation"],
             serde_json::to_value(expected.participation).unwrap()
         );
         result

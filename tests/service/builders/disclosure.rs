@@ -20,13 +20,19 @@ pub(crate) fn read_sheet(open: &Open<'_>, name: &str) -> String {
     sheet.text
 }
 
-/// Checks the record with the released and current verifiers, and returns the latter's disclosure.
+/// Verifies both editions of the record, and returns the full one's disclosure.
 pub(crate) fn verify_record(open: &Open<'_>) -> Value {
-    let file = open.server.folder().join("record.zip");
-    std::fs::write(&file, open.server.get(&open.path("record")).bytes).unwrap();
+    let records = [open.server.get(&open.path("record")).bytes, open.download_full_record()];
+    let [public, full] = records.map(|record| {
+        let file = open.server.folder().join("record.zip");
+        std::fs::write(&file, record).unwrap();
 
-    let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
-    serde_json::from_str::<Value>(&report).unwrap()["disclosure"].clone()
+        let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
+        serde_json::from_str::<Value>(&report).unwrap()["disclosure"].take()
+    });
+
+    assert_eq!(public["level"], full["level"], "{public}\n{full}");
+    full
 }
 
 /// Asserts that the result and the summary of a counted poll contain these sentences. So must the

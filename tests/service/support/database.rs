@@ -51,6 +51,17 @@ pub(crate) fn count_rows(server: &Server, rows: &str) -> i64 {
     counted.count
 }
 
+/// Reads a text column from the one row of `TABLE WHERE …`.
+pub(crate) fn read_text(server: &Server, column: &str, row: &str) -> String {
+    let query = diesel::sql_query(format!("SELECT {column} AS name FROM {row}"));
+    let url = server.database();
+    let found: Named = match url.strip_prefix("sqlite:") {
+        Some(path) => query.get_result(&mut connect_sqlite(path)).unwrap(),
+        None => query.get_result(&mut PgConnection::establish(url).unwrap()).unwrap(),
+    };
+    found.name
+}
+
 #[derive(diesel::QueryableByName)]
 struct Named {
     #[diesel(sql_type = diesel::sql_types::Text)]

@@ -66,7 +66,7 @@ fn a_paper_only_poll_gives_out_no_slips_and_starts_no_ballot_sessions() {
     poll.prepares();
     poll.wait(&server, 22 * DAY);
     poll.comes_to("open");
-    assert!(poll.files(&server, "election.json").contains("本次表决只用纸质选票。"));
+    assert_eq!(server.get(&format!("{public}/package.json")).ok(200)["paper_only"], true);
 
     let credentials: Vec<String> =
         serde_json::from_str(&poll.files(&server, "people.json")).unwrap();

@@ -9,9 +9,8 @@ use crate::prelude::*;
 use crate::support::database::{count_tables, tables};
 use crate::support::pictures::PAPER;
 
-/// The files that contain per-voter data.
-const FILES: [&str; 5] =
-    ["record", "people.bel", "area.bel", "opening/people.json", "opening/area.json"];
+/// The public files that contain per-voter data.
+const FILES: [&str; 3] = ["record", "people.bel", "opening/people.json"];
 
 fn find_task(person: &Person<'_>, kind: &str) -> Option<Value> {
     let work = person.get("/api/v1/work").ok(200);

@@ -324,9 +324,9 @@ fn voting_reopens_when_a_clock_that_closed_it_is_corrected() {
     desk.open.count_comes_to("signing");
     desk.open.opens();
 
-    verify_record(&desk.open);
-    let disclosure = desk.open.public_result()["disclosure"].to_string();
-    assert!(disclosure.contains("后来又恢复了"), "{disclosure}");
+    assert_eq!(verify_record(&desk.open)["early_end"]["reopened"], true);
+    let lines = desk.open.public_result()["disclosure"]["lines"].to_string();
+    assert_eq!(lines.matches("后来又恢复了").count(), 1, "{lines}");
 }
 
 #[test]

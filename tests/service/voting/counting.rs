@@ -4,7 +4,6 @@
 
 use yepiao::election::record::RecordStage;
 
-use crate::builders::counting::verify_with_belenios;
 use crate::builders::notices::begun;
 use crate::builders::polls::step;
 use crate::builders::trustees::falsify_share;
@@ -387,16 +386,14 @@ fn a_poll_cancelled_during_voting_has_a_record_without_a_result(server: &Server)
     assert!(record.decryption.is_none(), "trustees have nothing to open");
 
     let folder = tempfile::tempdir().unwrap();
-    for file in ["record", "people.bel", "area.bel"] {
+    for file in ["record", "people.bel"] {
         let answer = server.get(&open.path(file));
         assert_eq!(answer.header("cache-control"), Some("public, max-age=3600"));
         let saved = folder.path().join(if file == "record" { "record.zip" } else { file });
         std::fs::write(&saved, &answer.bytes).unwrap();
         program(&["verify", saved.to_str().unwrap()]).ok();
-        if file != "record" {
-            verify_with_belenios(&saved);
-        }
     }
+    open.verify_archives();
     assert_eq!(open.count()["stage"], "cancelled");
     server.get(&open.path("result")).problem(404, "not_counted");
 
@@ -425,13 +422,7 @@ fn a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted(server: &Serve
     assert_eq!(record.report.log.ballots, 2);
     assert!(record.report.statement.is_some(), "the sums stand in it");
 
-    let folder = tempfile::tempdir().unwrap();
-    for file in ["people.bel", "area.bel"] {
-        let saved = folder.path().join(file);
-        std::fs::write(&saved, server.get(&open.path(file)).bytes).unwrap();
-        program(&["verify", saved.to_str().unwrap()]).ok();
-        verify_with_belenios(&saved);
-    }
+    open.verify_archives();
     let refused = open.trustees[2].submit_signature(server, &what);
     assert!(refused.status == 409, "{}", refused.text);
 }

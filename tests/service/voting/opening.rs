@@ -18,6 +18,7 @@ use crate::builders::notices::seen;
 use crate::builders::trustees::Program;
 use crate::builders::{BOARDS, TRUSTEES, Voter, agenda, later, make_key};
 use crate::prelude::*;
+use crate::support::database::read_text;
 use crate::support::races::race_with_lock;
 use crate::support::values::escaped;
 use crate::support::wait::{Job, wait_for_round, wait_for_some};
@@ -38,7 +39,8 @@ fn verify_opening(server: &Server, poll: &Announced<'_>, prepared: &Value) -> Cr
     assert_eq!(opening.origin, format!("vote.example.cn/{}", poll.poll));
     assert_eq!(opening.trustees, Digest::of(poll.files(server, "trustees.json").as_bytes()));
     let people = poll.files(server, "people.json");
-    let area = poll.files(server, "area.json");
+    // No route serves this list before voting has ended.
+    let area = read_text(server, "area", &format!("openings WHERE poll_id = '{}'", poll.poll));
     assert_eq!(opening.credentials.people, Digest::of(people.as_bytes()));
     assert_eq!(opening.credentials.area, Digest::of(area.as_bytes()));
     let (area, faults) = CredentialList::parse(area.as_bytes());

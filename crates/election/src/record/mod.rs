@@ -59,6 +59,8 @@ mod room;
 mod supplement;
 mod writer;
 
+#[cfg(feature = "service")]
+pub use audit::audit_editions;
 pub use audit::{AuditedRecord, PublicResult, ToDecrypt, audit};
 pub use check::RecordCheck;
 pub use compare::{RecordComparison, compare};

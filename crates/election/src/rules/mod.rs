@@ -11,8 +11,6 @@ mod adjust;
 mod calendar;
 mod check;
 mod cited;
-#[cfg(feature = "service")]
-mod fit;
 mod formation;
 mod holidays;
 mod latitude;
@@ -27,8 +25,6 @@ mod tests;
 pub use adjust::{AdjustFault, Adjustment, adjusted};
 pub use calendar::{Calendar, CalendarFault, Holiday};
 pub use cited::{Cited, cited};
-#[cfg(feature = "service")]
-pub use fit::fit_rules;
 pub use formation::Formation;
 pub use holidays::HolidayTable;
 pub use latitude::Latitude;

@@ -303,3 +303,30 @@ fn holiday_is_reported_only_if_it_delays_the_deadline() {
         [None, None]
     );
 }
+
+#[test]
+fn a_place_decides_how_many_winners_form_a_committee() {
+    use crate::package::{CommitteeItem, CommitteeVote, Scope};
+
+    for (place, scope, seats, least) in [
+        ("national", Scope::Whole, 11, 5),
+        ("beijing", Scope::Whole, 17, 5),
+        ("zhejiang-hangzhou", Scope::Whole, 3, 3),
+        ("zhejiang-hangzhou", Scope::Whole, 9, 5),
+        ("zhejiang-hangzhou", Scope::Whole, 11, 6),
+        ("guangdong-dongguan", Scope::Whole, 9, 9),
+        ("guangdong-dongguan", Scope::Vacancies, 4, 1),
+    ] {
+        let set = RuleSet::parse(text::widen(find_place(place).unwrap()).as_bytes()).unwrap();
+        let item = CommitteeItem {
+            title: "选举".into(),
+            text: String::new(),
+            scope,
+            seats,
+            alternates: 0,
+            vote: CommitteeVote::Each,
+            candidates: Vec::new(),
+        };
+        assert_eq!(item.committee(set.rules(), set.formation()).least, least, "{place} {seats}");
+    }
+}

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
-use yepiao_election::language::Text;
+use yepiao_election::disclosure;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
@@ -75,31 +75,8 @@ fn try_reopen(ctx: &mut Context<'_>, by: &AccountId, poll: &mut LockedPoll) -> R
     Ok(true)
 }
 
-pub(super) fn describe(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
+pub(super) fn find(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<disclosure::EarlyEnd>> {
     let Some(memo) = memos::read::<EarlyEnd>(ctx, poll)?.pop() else { return Ok(None) };
-    let Some(time) = memo.confirmed.to_beijing() else { return Ok(None) };
-
-    let chinese = time.strftime("%Y年%-m月%-d日 %H:%M");
-    let english = time.strftime("%-d %B %Y, %H:%M");
-    if memo.is_reopened {
-        return Ok(Some([
-            format!(
-                "投票截止过一次，后来又恢复了：工作人员把电脑的时间改回到{chinese}，那时还没到公告的截止时间。"
-            ),
-            format!(
-                "Voting closed and then reopened, because staff put the computer's clock back to \
-                 {english}, which is before the announced end."
-            ),
-        ]));
-    }
-
-    Ok(Some([
-        format!(
-            "投票可能提前截止了：截止以后，工作人员把电脑的时间改回到{chinese}，那时还没到公告的截止时间。"
-        ),
-        format!(
-            "Voting may have ended early. After it had closed, staff put the computer's clock back \
-             to {english}, which is before the announced end."
-        ),
-    ]))
+    let confirmed = u64::try_from(memo.confirmed)?;
+    Ok(Some(disclosure::EarlyEnd { confirmed, reopened: memo.is_reopened }))
 }

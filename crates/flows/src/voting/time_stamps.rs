@@ -122,7 +122,7 @@ pub fn find_poll_reply(
     // A corrected result has several certificates, and only the current one's stamp fits.
     if kind == StampedKind::Certificate {
         let Some(outcome) = count::outcome(ctx.conn, &poll.row.id)? else { return Ok(None) };
-        let digest = Digest::of(outcome.certificate.as_bytes()).to_string();
+        let digest = Digest::of(outcome.published_certificate().as_bytes()).to_string();
         return time_stamp::find_reply(ctx.conn, &digest)?.as_deref().map(decode).transpose();
     }
 

@@ -1308,6 +1308,20 @@ diesel::table! {
 }
 
 diesel::table! {
+    older_records (poll_id) {
+        poll_id -> Text,
+    }
+}
+
+diesel::table! {
+    exact_facts (poll_id, idx) {
+        poll_id -> Text,
+        idx -> BigInt,
+        document -> Text,
+    }
+}
+
+diesel::table! {
     turnouts (poll_id) {
         poll_id -> Text,
         people -> BigInt,
@@ -1697,6 +1711,8 @@ diesel::table! {
         corrections -> Nullable<Text>,
         corrected_record -> Nullable<Text>,
         supplement_size -> Nullable<BigInt>,
+        public_certificate -> Nullable<Text>,
+        public_original -> Nullable<Text>,
     }
 }
 

@@ -18,7 +18,7 @@ struct Expectation {
 }
 
 /// These look only for empty tables, so that damage to one poll cannot stop everybody's backups.
-const EXPECTATIONS: [Expectation; 5] = [
+const EXPECTATIONS: [Expectation; 6] = [
     Expectation { since: 1, table: "audit_entries", condition: "TRUE", implied_by: "accounts" },
     Expectation {
         since: 1,
@@ -44,6 +44,13 @@ const EXPECTATIONS: [Expectation; 5] = [
         table: "roll_units",
         condition: "TRUE",
         implied_by: "rolls WHERE complete",
+    },
+    Expectation {
+        since: 124,
+        table: "exact_facts",
+        condition: "TRUE",
+        implied_by: "logs WHERE sheet_at IS NOT NULL
+            AND poll_id NOT IN (SELECT poll_id FROM older_records)",
     },
 ];
 

@@ -10,19 +10,19 @@ use crate::base::schema::{
     box_scans, box_ticks, budget_limits, candidate_draws, candidate_orders, candidate_strikes,
     cast_sessions, chains, check_requests, claims, closing_signatures, codes, communities,
     community_rules, company_staff, counts, door_photos, door_visits, duty_ticks, envelope_entries,
-    envelope_notes, erasure_holds, erasures, feed_events, feeds, file_contents, files,
+    envelope_notes, erasure_holds, erasures, exact_facts, feed_events, feeds, file_contents, files,
     held_receipts, identity_checks, invitations, issues, late_owners, list_comments, list_lines,
     list_shares, list_tables, log_leaves, log_tiles, logs, lost_receipts, mandates, meetings,
     memberships, memos, messages, named_lists, nominations, notices, number_floors, objections,
-    openings, paper_counts, paper_tallies, papers, participation, petition_readings, petitions,
-    photo_rules, poll_agendas, poll_contacts, poll_keys, poll_offices, poll_origins, poll_staff,
-    poll_steps, poll_timers, poll_voters, polls, polls_without_checks, postings, published_rolls,
-    raisers, releases, restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings,
-    roll_namesakes, roll_overlaps, roll_units, roll_words, rolls, rulings, slip_deliveries,
-    slip_deliveries_taken_back, slip_origins, slip_printers, slips, sms_counts, sms_reports,
-    stair_reminders, stored_bytes, take_downs, team_members, term_polls, terms, ticked_stairs,
-    tie_lots, time_stamps, trustee_boards, trustee_messages, trustee_seats, trustee_shares,
-    turnouts, voter_lists, voter_reminders, voter_requests, webhooks,
+    older_records, openings, paper_counts, paper_tallies, papers, participation, petition_readings,
+    petitions, photo_rules, poll_agendas, poll_contacts, poll_keys, poll_offices, poll_origins,
+    poll_staff, poll_steps, poll_timers, poll_voters, polls, polls_without_checks, postings,
+    published_rolls, raisers, releases, restored_logs, results, revotes, roll_contacts,
+    roll_imports, roll_mappings, roll_namesakes, roll_overlaps, roll_units, roll_words, rolls,
+    rulings, slip_deliveries, slip_deliveries_taken_back, slip_origins, slip_printers, slips,
+    sms_counts, sms_reports, stair_reminders, stored_bytes, take_downs, team_members, term_polls,
+    terms, ticked_stairs, tie_lots, time_stamps, trustee_boards, trustee_messages, trustee_seats,
+    trustee_shares, turnouts, voter_lists, voter_reminders, voter_requests, webhooks,
 };
 use crate::base::stored_bytes::{release_community, release_door_photos};
 use crate::ids::{CommunityId, FileId, NamedListId, PollId};
@@ -116,6 +116,7 @@ pub fn delete_personal_data(
         log_leaves::leaf.like(r#"%"credential":%"#).or(log_leaves::leaf.like(r#"%"type":"void"%"#));
     let leaves = log_leaves::table.filter(log_leaves::poll_id.eq(poll)).filter(is_about_voter);
     diesel::update(leaves).set(log_leaves::leaf.eq("")).execute(conn)?;
+    crate::voting::exact_facts::delete_superseded(conn, poll)?;
 
     guards::install_triggers(conn)
 }
@@ -144,7 +145,8 @@ pub fn delete_community(conn: &mut Connection, id: &CommunityId) -> Result<bool>
         poll_id = &ids,
         [trustee_shares, closing_signatures, results, counts, paper_tallies, paper_counts]
     );
-    delete!(conn, poll_id = &ids, [photo_rules, stair_reminders, turnouts, log_tiles, log_leaves]);
+    delete!(conn, poll_id = &ids, [photo_rules, stair_reminders, turnouts]);
+    delete!(conn, poll_id = &ids, [exact_facts, older_records, log_tiles, log_leaves]);
     delete!(
         conn,
         poll_id = &ids,

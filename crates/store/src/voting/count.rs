@@ -14,7 +14,7 @@ pub struct Count {
     pub poll_id: PollId,
     /// Number of submissions by trustees. Transactions update this column to lock the count's row.
     pub handed_in: i64,
-    /// The tally sheet of the paper ballots, `paper.json`.
+    /// The signed tally sheet of the paper ballots, with exact areas.
     pub sheet: String,
     pub begun_at: Timestamp,
     /// The encrypted tally with one vote per voter, canonical JSON.
@@ -72,22 +72,31 @@ pub struct Outcome {
     pub people: String,
     /// The decrypted tally weighted by area, canonical JSON.
     pub area: String,
-    /// The text of the current `certificate.jws`.
+    /// The current certificate, with exact areas.
     pub certificate: String,
-    /// SHA-256 of the original record, hexadecimal.
+    /// SHA-256 of the original record as the public gets it, hexadecimal.
     pub record: String,
     pub counted_at: Timestamp,
     /// Whether the record has the revised README files, which explain what the totals can reveal.
     pub revised_readme: bool,
-    /// The text of `rulings.jsonl`, if the result was corrected.
+    /// The rulings with their exact documents, one on each line, if the result was corrected.
     pub corrections: Option<String>,
     /// SHA-256 of the record with all corrections and its supplement, once it has been written.
     pub corrected_record: Option<String>,
     /// Number of log entries that the record's supplement covers, if it has one.
     pub supplement_size: Option<i64>,
+    /// The public edition of `certificate`, if the record has editions.
+    pub public_certificate: Option<String>,
+    /// The public certificate from before any correction, if the record has editions.
+    pub public_original: Option<String>,
 }
 
 impl Outcome {
+    /// The text of the current `certificate.jws`, whose digest is the result code.
+    pub fn published_certificate(&self) -> &str {
+        self.public_certificate.as_deref().unwrap_or(&self.certificate)
+    }
+
     /// Whether the current record differs from the original.
     pub const fn is_revised(&self) -> bool {
         self.corrections.is_some() || self.supplement_size.is_some()
@@ -203,10 +212,12 @@ pub fn supersede(
     conn: &mut Connection,
     poll: &PollId,
     certificate: &str,
+    public_certificate: Option<&str>,
     corrections: &str,
 ) -> Result<()> {
     let change = (
         results::certificate.eq(certificate),
+        results::public_certificate.eq(public_certificate),
         results::corrections.eq(corrections),
         results::corrected_record.eq(None::<String>),
     );

@@ -12,8 +12,8 @@ use crate::StoreError;
 use crate::base::clock::Watch;
 use crate::base::prelude::*;
 use crate::base::schema::{
-    ballots, clock, log_leaves, log_tiles, logs, participation, restored_logs, turnouts,
-    voter_lists,
+    ballots, clock, log_leaves, log_tiles, logs, older_records, participation, restored_logs,
+    turnouts, voter_lists,
 };
 use crate::base::together::{Change, execute_together};
 use crate::ids::PollId;
@@ -146,6 +146,11 @@ pub struct TurnoutRow {
     pub entitled_people: Option<i64>,
     #[diesel(sql_type = Nullable<BigInt>)]
     pub entitled_area: Option<i64>,
+}
+
+/// Whether version 0.7.0 or earlier logged the poll's tally sheet or its cancellation.
+pub fn has_older_record(conn: &mut Connection, poll: &PollId) -> Result<bool> {
+    Ok(older_records::table.find(poll).count().get_result::<i64>(conn)? > 0)
 }
 
 /// Inserts a new log.

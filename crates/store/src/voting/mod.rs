@@ -8,6 +8,7 @@ pub mod candidate_strike;
 pub mod cast_session;
 pub mod count;
 pub mod envelope;
+pub mod exact_facts;
 pub mod late_owner;
 pub mod log;
 pub mod lost_receipt;

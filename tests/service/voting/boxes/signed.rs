@@ -146,7 +146,7 @@ fn owners_are_told_if_their_choices_will_be_posted(server: &Server) {
 fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {
     let mut team = announce(server, "jilin-changchun", &signed());
     let package = server.get(&team.open.path("package.json")).text;
-    assert!(package.contains("本次表决只用纸质选票，记名投票。"), "{package}");
+    assert!(package.contains(r#""ballot":"signed""#), "{package}");
 
     for text in [print_ballots(&team), draft_meeting_notice(&team)] {
         assert!(

@@ -9,6 +9,7 @@ use crate::builders::committee_elections::{
 };
 use crate::builders::identity_checks::write_roll;
 use crate::builders::read_sheet;
+use crate::builders::verify_record;
 use crate::prelude::*;
 use crate::support::assertions::assert_contains;
 
@@ -52,6 +53,9 @@ fn a_result_without_the_platforms_votes_is_partial_everywhere(server: &Server) {
 
     let report = read_report(&open);
     assert_contains(&report, &["Result of the paper ballots", "this is a partial result"]);
+    assert_eq!(verify_record(&open)["place_warnings"][0]["code"], "partial_result");
+    let lines = result["disclosure"]["lines"].to_string();
+    assert_eq!(lines.matches("这只是部分结果").count(), 1, "{lines}");
 }
 
 fn too_few_paper_ballots_do_not_show_that_nothing_was_decided(server: &Server) {

@@ -3,7 +3,7 @@
 use std::io::Cursor;
 
 use diesel::connection::SimpleConnection as _;
-use yepiao::election::record::{Record, RecordWriter, audit, files};
+use yepiao::election::record::{Record, RecordWriter, audit, files, write_public_record};
 
 use super::{count_phone_votes, publish_miscount};
 use crate::builders::rulings::{order, ruling};
@@ -21,18 +21,19 @@ fn assert_record_agrees(open: &Open<'_>) {
 }
 
 fn download(open: &Open<'_>) -> Download {
-    Record::open(Cursor::new(open.server.get(&open.path("record")).bytes)).unwrap()
+    Record::open(Cursor::new(open.download_full_record())).unwrap()
 }
 
-fn read_readme(record: &Download) -> String {
-    String::from_utf8(record.file(files::README_EN).unwrap().unwrap().bytes).unwrap()
+fn read_supplement(record: &Download) -> String {
+    String::from_utf8(record.file(files::SUPPLEMENT).unwrap().unwrap().bytes).unwrap()
 }
 
-fn is_valid_with_readme(record: &Download, readme: &str) -> bool {
+/// Audits the public edition of a full record, after replacing its supplement.
+fn is_valid_with_supplement(record: &Download, supplement: &str) -> bool {
     let mut writer = RecordWriter::new(Cursor::new(Vec::new()));
-    writer.file(files::README_EN, readme.as_bytes()).unwrap();
+    writer.file(files::SUPPLEMENT, supplement.as_bytes()).unwrap();
     for name in record.container().names() {
-        if ![files::README_EN, files::MANIFEST].contains(&name) {
+        if ![files::SUPPLEMENT, files::MANIFEST].contains(&name) {
             let mut bytes = Vec::new();
             std::io::copy(&mut record.stream(name).unwrap(), &mut bytes).unwrap();
             writer.file(name, &bytes).unwrap();
@@ -40,7 +41,8 @@ fn is_valid_with_readme(record: &Download, readme: &str) -> bool {
     }
 
     let altered = Record::open(writer.finish().unwrap()).unwrap();
-    audit(&altered, &mut |_| {}).report.is_valid()
+    let public = write_public_record(&altered, Cursor::new(Vec::new())).unwrap();
+    audit(&Record::open(public).unwrap(), &mut |_| {}).report.is_valid()
 }
 
 fn the_record_carries_a_miscount_the_ruling_on_it_and_a_shortened_period(server: &Server) {
@@ -70,17 +72,17 @@ fn a_supplement_cannot_be_altered_or_moved_to_a_later_result(server: &Server) {
     assert_record_agrees(open);
 
     let record = download(open);
-    let readme = read_readme(&record);
-    assert!(is_valid_with_readme(&record, &readme));
+    let supplement = read_supplement(&record);
+    assert!(is_valid_with_supplement(&record, &supplement));
 
     open.answer_with(open.raise_objection("result"), &json!({ "voters": [2] })).ok(200);
-    let newer = read_readme(&download(open));
-    let (content, _) = readme.rsplit_once('.').unwrap();
+    let newer = read_supplement(&download(open));
+    let (content, _) = supplement.rsplit_once('.').unwrap();
     let (_, other_signature) = newer.rsplit_once('.').unwrap();
-    assert!(!is_valid_with_readme(&record, &format!("{content}.{other_signature}")));
+    assert!(!is_valid_with_supplement(&record, &format!("{content}.{other_signature}")));
 
     open.rule([&desk.tellers[0], &open.sign_in_operator()], &order(0));
-    assert!(!is_valid_with_readme(&download(open), &readme));
+    assert!(!is_valid_with_supplement(&download(open), &supplement));
     assert_record_agrees(open);
 }
 

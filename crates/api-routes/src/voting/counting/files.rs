@@ -159,6 +159,9 @@ async fn download_area_archive(call: Call, path: PathParams<PublicPollPath>) -> 
 }
 
 async fn serve_file(call: Call, poll: PollId, kind: FileKind, version: Version) -> Answer {
+    if kind == FileKind::Area {
+        readers::check_areas_are_public(&call, &poll).await?;
+    }
     let is_public = readers::authorize_download(&call, &poll, kind.name()).await?;
 
     let sharing = if is_public { Sharing::Public } else { Sharing::Private };

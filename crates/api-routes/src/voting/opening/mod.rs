@@ -244,7 +244,8 @@ struct OpeningFilePath {
 /// Download one of the files that were locked before the voting in a public poll.
 ///
 /// The exact bytes are returned, and they never change. `people.json` and `area.json` list every
-/// voter, and are public only while the election record is public.
+/// voter, and are public only while the election record is public. With secret ballots, `area.json`
+/// answers `403`, because it shows which flat has which credential. It is part of the full record.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/opening/{file}",
@@ -259,6 +260,9 @@ struct OpeningFilePath {
     ))
 )]
 async fn download_file(call: Call, path: PathParams<OpeningFilePath>) -> Answer {
+    if path.file == "area.json" {
+        readers::check_areas_are_public(&call, &path.poll).await?;
+    }
     let is_public = match ["people.json", "area.json"].into_iter().find(|list| *list == path.file) {
         Some(list) => readers::authorize_download(&call, &path.poll, list).await?,
         None => true,

@@ -3,7 +3,7 @@
 use actix_web::http::header;
 use yepiao_flows::Refusal;
 use yepiao_flows::upkeep::retention::record::{self, Audience};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::{counting, polls};
 use yepiao_store::ids::PollId;
 
 use crate::http::call::Call;
@@ -17,6 +17,12 @@ pub async fn find_audience(call: &Call, poll: &PollId) -> Result<Audience, Probl
         Ok(record::audience(ctx, &poll)?)
     })
     .await
+}
+
+/// Refuses a file that only the full record has, unless that is public.
+pub async fn check_areas_are_public(call: &Call, poll: &PollId) -> Result<(), Problem> {
+    let poll = poll.to_owned();
+    call.query_anonymous_value(move |ctx| Ok(counting::check_areas_are_public(ctx, &poll)?)).await
 }
 
 /// Whether the request has a secret or an `Authorization` header.

@@ -109,32 +109,34 @@ pub struct RecordFiles {
 
 impl RecordFiles {
     pub(super) fn new(stage: RecordStage, files: OutputFiles<File>) -> io::Result<Self> {
-        let OutputFiles { people, area, record } = files;
+        let OutputFiles { people, area, full_record, public_record } = files;
         let to_cached_file = |file| CachedFile::new(file).map(Arc::new);
         let files = OutputFiles {
             people: to_cached_file(people)?,
             area: to_cached_file(area)?,
-            record: to_cached_file(record)?,
+            full_record: to_cached_file(full_record)?,
+            public_record: public_record.map(to_cached_file).transpose()?,
         };
         Ok(Self { stage, files })
     }
 
-    pub const fn file(&self, kind: FileKind) -> &Arc<CachedFile> {
+    pub fn file(&self, kind: FileKind) -> &Arc<CachedFile> {
         match kind {
             FileKind::People => &self.files.people,
             FileKind::Area => &self.files.area,
-            FileKind::Record | FileKind::FullRecord => &self.files.record,
+            FileKind::Record => {
+                self.files.public_record.as_ref().unwrap_or(&self.files.full_record)
+            }
+            FileKind::FullRecord => &self.files.full_record,
         }
     }
 }
 
 impl Cached for RecordFiles {
     fn size_in_bytes(&self) -> usize {
-        let OutputFiles { people, area, record } = &self.files;
-        people
-            .size_in_bytes()
-            .saturating_add(area.size_in_bytes())
-            .saturating_add(record.size_in_bytes())
+        let OutputFiles { people, area, full_record, public_record } = &self.files;
+        let files = [people, area, full_record].into_iter().chain(public_record);
+        files.map(|file| file.size_in_bytes()).fold(0, usize::saturating_add)
     }
 }
 
@@ -192,5 +194,10 @@ fn build_record(service: &Service, poll: &PollId, version: Version) -> Result<Re
 /// Creates empty temporary files.
 pub(super) fn create_temp_files() -> Result<OutputFiles<File>, Error> {
     let file = || tempfile::tempfile().map_err(write_error);
-    Ok(OutputFiles { people: file()?, area: file()?, record: file()? })
+    Ok(OutputFiles {
+        people: file()?,
+        area: file()?,
+        full_record: file()?,
+        public_record: Some(file()?),
+    })
 }

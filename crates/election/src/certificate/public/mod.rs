@@ -19,7 +19,10 @@ pub use content::{
 };
 pub use sentences::describe_ranking;
 
+use yepiao_crypto::ed25519::VerifyingKey;
+
 use super::compare::differences_by_field;
+
 use super::{CertificateFault, Decision};
 use crate::channels::public_turnout::PublicTurnout;
 use crate::head_counts::InHeadCounts;
@@ -33,6 +36,11 @@ use crate::strike::Strike;
 impl PublicCertificate {
     pub(crate) const FORMAT: Format =
         Format { typ: "yepiao-certificate-v2+jws", max_bytes: 8 << 20 };
+
+    /// Verifies a certificate's signature, and returns its payload.
+    pub fn open(certificate: &[u8], key: &VerifyingKey) -> Result<Self, JwsFault> {
+        jws::open_as(Self::FORMAT, key, certificate)
+    }
 
     /// Reads a certificate from the service's own storage, without checking its signature.
     pub fn read(certificate: &str) -> Result<Self, JwsFault> {

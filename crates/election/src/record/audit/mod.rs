@@ -182,6 +182,37 @@ pub fn audit<R: Read + Seek + Send>(
     record: &Record<R>,
     progress: &mut dyn FnMut(Progress),
 ) -> AuditedRecord {
+    run(record, progress, |work, progress| work.audit_archives(progress)).finish()
+}
+
+/// Audits a full record and its public edition. Nearly all the time goes into the ballots of
+/// `people.bel`, so they are checked only once if both records have the same file.
+#[cfg(feature = "service")]
+pub fn audit_editions<R: Read + Seek + Send>(
+    full: &Record<R>,
+    public: &Record<R>,
+) -> [RecordReport; 2] {
+    let checked = run(full, &mut |_| {}, |work, progress| work.audit_archives(progress));
+    let full = checked.audited.report;
+    let people = checked.sides.people;
+
+    let checked = run(public, &mut |_| {}, |work, progress| {
+        work.finish(files::PEOPLE, MaybeStream(public.stream(files::PEOPLE)));
+        let is_same = work.digests.get(files::PEOPLE) == full.digests.get(files::PEOPLE);
+        if is_same && work.edition == Edition::Public {
+            Sides { people, area: None }
+        } else {
+            work.audit_archives(progress)
+        }
+    });
+    [full, checked.audited.report]
+}
+
+fn run<'r, R: Read + Seek + Send>(
+    record: &'r Record<R>,
+    progress: &mut dyn FnMut(Progress),
+    audit_archives: impl FnOnce(&mut Work<'r, R>, &mut dyn FnMut(Progress)) -> Sides,
+) -> Checked {
     let mut work = Work {
         record,
         findings: RecordFindings::default(),
@@ -215,13 +246,49 @@ pub fn audit<R: Read + Seek + Send>(
     let history = work.log(&setup);
     progress(Progress { bytes: work.read, ballots: 0 });
 
-    let sides = work.audit_archives(progress);
+    let sides = audit_archives(&mut work, progress);
     work.opening(&setup, &sides);
     work.check_pair(&sides);
     work.listed(history.as_ref(), &sides);
     work.rebuild(history.as_ref(), &sides, progress);
     let lost_votes = work.check_lost_receipts(&setup, history.as_ref(), &sides);
-    AuditedRecord { lost_votes, ..work.close(setup, history, sides) }
+
+    let mut checked = work.close(setup, history, sides);
+    checked.audited.lost_votes = lost_votes;
+    checked
+}
+
+/// An audit whose checks have all run, with its archives still intact.
+struct Checked {
+    audited: AuditedRecord,
+    sides: Sides,
+    closing: Option<Closing>,
+}
+
+impl Checked {
+    /// Takes the voters' areas and what trustees need out of a full record's archives.
+    fn finish(self) -> AuditedRecord {
+        let Self { audited, sides: Sides { people, area }, closing } = self;
+        let Some(area) = area else { return audited };
+
+        let report = &audited.report;
+        let decryption = match (&report.opening, people.facts.election, &report.statement) {
+            (Some(opening), Some(election), Some(statement)) if report.is_valid() => {
+                Some(ToDecrypt {
+                    format: report.format,
+                    opening: opening.clone(),
+                    election,
+                    trustees: people.facts.trustees,
+                    trustees_json: people.facts.setup.trustees,
+                    statement: statement.clone(),
+                    tallies: [people.facts.tally, area.facts.tally],
+                    closing,
+                })
+            }
+            _ => None,
+        };
+        AuditedRecord { decryption, areas: Some(area.facts.credentials), ..audited }
+    }
 }
 
 /// The record's archives.
@@ -474,7 +541,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 
     /// Runs the remaining checks and builds the report.
-    fn close(mut self, setup: Setup, history: Option<History>, sides: Sides) -> AuditedRecord {
+    fn close(mut self, setup: Setup, history: Option<History>, sides: Sides) -> Checked {
         let stage = self.stage(history.as_ref(), &sides);
         let counted = history
             .as_ref()
@@ -552,10 +619,6 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         proven_facts.addenda.extend(lost_entries);
         proven_facts.add_voids(&history, &sides.weighted().facts.credentials);
 
-        let Sides { people, area } = sides;
-        let (area_report, area) = area.map(|area| (area.report, area.facts)).unzip();
-        let (area_tally, areas) = area.map(|area| (area.tally, area.credentials)).unzip();
-
         let count = |items: usize| u64::try_from(items).unwrap_or(u64::MAX);
         let log = LogCounts {
             leaves: count(history.leaf_hashes.len()),
@@ -567,9 +630,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             checks,
             format: self.format,
             edition: self.edition,
-            archives: ArchiveReports { people: people.report, area: area_report },
+            archives: ArchiveReports {
+                people: sides.people.report.clone(),
+                area: sides.area.as_ref().map(|area| area.report.clone()),
+            },
             stage,
-            opening: setup.opening.clone(),
+            opening: setup.opening,
             log,
             voids: history.voids,
             cancelled: history.cancelled,
@@ -580,32 +646,17 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 .filter(|_| annulled_items(&self.rulings).is_empty())
                 .and_then(Decision::to_certificate),
             remarks,
-            statement: statement.clone(),
+            statement,
             digests: self.digests,
             cosigned,
         };
 
-        let area_tally = area_tally.filter(|_| report.is_valid());
-        let decryption = match (area_tally, setup.opening, people.facts.election, statement) {
-            (Some(area_tally), Some(opening), Some(election), Some(statement)) => Some(ToDecrypt {
-                format: self.format,
-                opening,
-                election,
-                trustees: people.facts.trustees,
-                trustees_json: people.facts.setup.trustees,
-                statement,
-                tallies: [people.facts.tally, area_tally],
-                closing,
-            }),
-            _ => None,
-        };
-
-        AuditedRecord {
+        let audited = AuditedRecord {
             report,
             agenda: setup.package,
             decision: outcome,
             public: self.public,
-            decryption,
+            decryption: None,
             leaf_hashes: history.leaf_hashes,
             log_stage: history.stage,
             ballots_by_level,
@@ -622,7 +673,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 }
             },
             rulings: self.rulings,
-            areas,
+            areas: None,
             attested: self.attested,
             logged_facts: self.logged_facts,
             supplement: self.supplement,
@@ -632,6 +683,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 .as_ref()
                 .is_some_and(|rules| !rules.rules().takes_electronic_votes()),
             ranking: setup.rules.map(|rules| rules.rules().ranking.value),
-        }
+        };
+        Checked { audited, sides, closing }
     }
 }

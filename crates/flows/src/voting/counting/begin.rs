@@ -2,12 +2,11 @@
 //! ballots is in the log.
 
 use yepiao_assembly::course::Phase;
-use yepiao_crypto::hash::Digest;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, DueCount};
 
 use crate::accounts::audit::{self, Action};
-use crate::voting::counting::Context;
+use crate::voting::counting::{Context, digest_sheet};
 use crate::voting::paper;
 use crate::voting::polls::{self, Poll};
 use crate::{Result, ResultExt as _};
@@ -66,9 +65,8 @@ pub fn begin(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
         return Ok(false);
     }
 
-    let bytes = paper::sheet(ctx, &poll)?;
-    let digest = Digest::of(&bytes);
-    let text = String::from_utf8(bytes).or_corrupt("counts.sheet")?;
+    let text = String::from_utf8(paper::sheet(ctx, &poll)?).or_corrupt("counts.sheet")?;
+    let digest = digest_sheet(ctx, id, &text)?;
     count::begin(ctx.conn, id, &text, ctx.now)?;
 
     audit::record(

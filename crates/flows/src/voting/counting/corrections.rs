@@ -9,6 +9,7 @@ use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Outcome};
 use yepiao_store::voting::{log as log_rows, opening as opening_rows};
 
+use crate::voting::counting::editions::{PublishingKeys, load_turnout};
 use crate::voting::counting::{RecordStage, current_record_stage, parse_results};
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::voting::time_stamps::{self, Subject};
@@ -50,7 +51,7 @@ pub(crate) fn list_effective_strikes(ctx: &mut Context<'_>, poll: &Poll) -> Resu
         .collect())
 }
 
-/// Signs and stores the certificate that follows from a correction, and returns its digest.
+/// Signs and stores the certificate that follows from a correction, and returns the result code.
 ///
 /// Writing a large record would block other writers, so a background job does that afterwards and
 /// calls [`save_corrected_record`].
@@ -72,12 +73,13 @@ pub(crate) fn add_correction(
     let package = opening_rows::get_package(ctx.conn, id)?;
     let first_sheet = count::find(ctx.conn, id)?.ok_or(Refusal::NotCounted)?.sheet;
     let [people, area] = parse_results(&outcome)?;
+    let strikes = list_effective_strikes(ctx, poll)?;
     let basis = Basis {
         opening: &opened.opening,
         election: &opened.election,
         agenda: &Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?,
         rules: &poll.rules,
-        strikes: &list_effective_strikes(ctx, poll)?,
+        strikes: &strikes,
         people: &people,
         area: &area,
         sheet: &Sheet::open(first_sheet.as_bytes(), &opened.opening.keys.paper)
@@ -87,13 +89,25 @@ pub(crate) fn add_correction(
     let certificate = ruling::certify(&basis, &corrections, &key)
         .or_internal("a ruling that cannot be certified")?;
 
+    let public = match PublishingKeys::find(ctx, id)? {
+        Some(keys) => {
+            let turnout = load_turnout(ctx, id)?;
+            let rules = poll.rules.rules();
+            let files =
+                keys.publisher().result(&certificate, &corrections, &turnout, rules, &strikes)?;
+            Some(files.certificate)
+        }
+        None => None,
+    };
+
     let bytes = ruling::to_bytes(&corrections).or_corrupt(CORRECTIONS_COLUMN)?;
     let text = String::from_utf8(bytes).or_corrupt(CORRECTIONS_COLUMN)?;
-    count::supersede(ctx.conn, id, &certificate, &text)?;
+    count::supersede(ctx.conn, id, &certificate, public.as_deref(), &text)?;
 
+    let published = public.unwrap_or(certificate);
     let subject = Subject::Certificate { poll: id };
-    time_stamps::request(ctx, &poll.row.community_id, subject, &certificate)?;
-    Ok(Digest::of(certificate.as_bytes()))
+    time_stamps::request(ctx, &poll.row.community_id, subject, &published)?;
+    Ok(Digest::of(published.as_bytes()))
 }
 
 /// Stores the digest of the record that was written for `stage`. Returns false if the result has

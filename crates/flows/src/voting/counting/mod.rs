@@ -16,13 +16,18 @@
 //! The record and archives are not stored, because [`write_record`] can always rebuild them from
 //! the database.
 
+mod archives;
 mod begin;
 mod bundle;
 mod corrections;
+mod editions;
 pub mod full_record;
+mod logged_facts;
 mod misdated;
 mod open;
 mod progress;
+mod record_files;
+mod result_files;
 mod self_check;
 mod service_trustee;
 mod source;
@@ -35,6 +40,9 @@ pub(crate) use bundle::parse_results;
 pub use bundle::{OutputFiles, RecordStage, current_record_stage, write_record};
 pub use corrections::{Version, save_corrected_record};
 pub(crate) use corrections::{add_correction, list_corrections, list_effective_strikes};
+pub use editions::{check_areas_are_public, load_public_decision, public_edition, result_code};
+pub(crate) use editions::{digest_sheet, record_format};
+pub(crate) use logged_facts::{append_facts, read_facts};
 pub use misdated::{declare_misdated, list_misdated};
 pub use open::{decrypt_result, save_result};
 pub use progress::{
@@ -42,7 +50,7 @@ pub use progress::{
 };
 pub(crate) use self_check::{check_envelope_note, sign_sheet};
 pub use supplement::is_record_outdated;
-pub(crate) use supplement::{read_facts, update_supplement};
+pub(crate) use supplement::update_supplement;
 pub use tally::{save_tally, tally};
 pub use trustees::{TrusteeCountView, submit_shares, submit_signature};
 use yepiao_election::log::closing::{Closing, Statement};

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::io::{Read, Seek, Write};
 
 use yepiao_assembly::course::{self, Phase};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::json::to_canonical;
 use yepiao_election::participants::custody::Contribution;
 use yepiao_election::tally::{ElectionResult, Shares, check_share, combine, solve};
@@ -16,11 +15,13 @@ use crate::accounts::audit::{self, Action};
 use crate::voting::counting::Context;
 use crate::voting::counting::begin::load_closed_poll;
 use crate::voting::counting::bundle::{
-    OutputFiles, RecordInputs, build_closing, load_shares, write,
+    Decryption, OutputFiles, RecordInputs, build_closing, load_shares,
 };
-use crate::voting::counting::self_check::audit_record_file;
+use crate::voting::counting::editions::result_code;
+use crate::voting::counting::record_files::write;
+use crate::voting::counting::self_check::audit_files;
 use crate::voting::counting::source::RecordSource;
-use crate::voting::counting::supplement::update_supplement;
+use crate::voting::counting::supplement::{load_supplement, update_supplement};
 use crate::voting::counting::trustees::{load_decrypt_input, parse_tallies};
 use crate::voting::polls;
 use crate::voting::time_stamps::{self, Subject};
@@ -62,34 +63,33 @@ where
     let closing = Some(build_closing(ctx, &row)?);
     let source = RecordSource::load(ctx, poll, size)?;
     let sheet = Some(row.sheet.clone());
-    let inputs = RecordInputs {
-        source,
-        sheet,
-        row: Some(row),
-        closing,
-        decryption: Some((results, trustee_shares)),
-        corrected: None,
-    };
-    let (files, certificate) = write(ctx, &inputs, files)?;
+    let supplement = load_supplement(ctx, id, size..size)?;
+    let decryption = Decryption { results, shares: trustee_shares, supplement, corrected: None };
+    let inputs =
+        RecordInputs { source, sheet, row: Some(row), closing, decryption: Some(decryption) };
+    let (files, certificates) = write(ctx, &inputs, files)?;
+    let certificates = certificates.or_inconsistent(id, "has a result but no certificate")?;
 
     // Free the inputs' memory first, because the audit loads the whole record again.
     drop(inputs);
-    let (record, digest) = audit_record_file(files.record)?;
+    let (files, digest) = audit_files(files)?;
 
     let outcome = Outcome {
         poll_id: id.to_owned(),
         size,
         people,
         area,
-        certificate: certificate.or_inconsistent(id, "has a result but no certificate")?,
+        certificate: certificates.original,
         record: digest.to_string(),
         counted_at: ctx.now,
         revised_readme: true,
         corrections: None,
         corrected_record: None,
         supplement_size: None,
+        public_certificate: certificates.public.clone(),
+        public_original: certificates.public,
     };
-    Ok(Some(DecryptedResult { outcome, files: OutputFiles { record, ..files } }))
+    Ok(Some(DecryptedResult { outcome, files }))
 }
 
 /// Decrypts both sums with the trustees' shares. Each share was checked when it was submitted and
@@ -155,10 +155,10 @@ pub fn save_result<F>(
         ctx,
         &poll.row.community_id,
         Subject::Certificate { poll: id },
-        &outcome.certificate,
+        outcome.published_certificate(),
     )?;
 
-    let certificate = Digest::of(outcome.certificate.as_bytes());
+    let certificate = result_code(&outcome);
     let action = course::Action::Count { sheet_logged: true, audit_passed: true, certificate };
     polls::apply_as_system(ctx, &mut poll, action)?;
 

@@ -3,17 +3,21 @@
 use serde_json::Value;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::certificate::public::{PublicCertificate, PublicDecision};
 use yepiao_election::jws::{self, Purpose};
+use yepiao_election::record::Edition;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
 use crate::voting::counting::corrections::{Version, read_original_certificate};
-use crate::voting::counting::{Context, Refusal};
+use crate::voting::counting::{Context, Refusal, public_edition, result_code};
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::signed_result::SignedResult;
 use crate::voting::polls::{self, Poll};
 use crate::{OptionExt, Result, ResultExt as _};
+
+const UNSIGNED: &str = "a certificate that the service did not sign";
 
 #[derive(Debug)]
 pub struct TrusteeProgress {
@@ -90,17 +94,30 @@ pub struct CertifiedResult {
     pub certificate: String,
     /// The content of the record's `certificate.jws`.
     pub public_certificate: String,
-    /// What the certificate states. Its signature has been verified.
+    /// What the exact certificate states, but with a result code in `supersedes`. Its signature has
+    /// been verified.
     pub result: SignedResult,
-    /// SHA-256 of the certificate.
+    /// The result code, which is the SHA-256 of `public_certificate`.
     pub digest: Digest,
-    /// SHA-256 of the current certificate, if that is a different one.
+    /// The current result code, if that is a different one.
     pub superseded_by: Option<Digest>,
-    /// SHA-256 of the record, in hexadecimal.
+    /// SHA-256 of the record that the public gets, in hexadecimal.
     pub record: String,
     pub objection_deadline: Option<Timestamp>,
     /// The number of unanswered objections of all kinds.
     pub objections_unanswered: u32,
+}
+
+impl CertifiedResult {
+    /// Returns the result in head counts, or `None` if the public gets the full edition.
+    pub fn public_decision(&self, ctx: &mut Context<'_>) -> Result<Option<PublicDecision>> {
+        if public_edition(ctx, &self.poll)? == Edition::Full {
+            return Ok(None);
+        }
+
+        let stated = PublicCertificate::read(&self.public_certificate);
+        Ok(Some(stated.or_corrupt("results.public_certificate")?.decision))
+    }
 }
 
 /// Returns the current result of a public poll. Fails with [`Refusal::NotCounted`] if there is no
@@ -117,26 +134,35 @@ pub fn load_result(
 ) -> Result<CertifiedResult> {
     let (poll, _) = polls::load_public(ctx, id)?;
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
-    let current_digest = Digest::of(outcome.certificate.as_bytes());
-    let (certificate, record) = match version {
+    let current_digest = result_code(&outcome);
+    let (certificate, public, record) = match version {
         Version::Current => {
-            (outcome.certificate, outcome.corrected_record.unwrap_or(outcome.record))
+            let record = outcome.corrected_record.unwrap_or(outcome.record);
+            (outcome.certificate, outcome.public_certificate, record)
         }
-        Version::Original => (read_original_certificate(&outcome)?, outcome.record),
+        Version::Original => {
+            (read_original_certificate(&outcome)?, outcome.public_original, outcome.record)
+        }
     };
 
     let opening = opening::find_opening(ctx, id)?.or_inconsistent(id, "has no opening")?;
-    jws::open::<Value>(Purpose::Certificate, &opening.keys.certificate, certificate.as_bytes())
-        .or_internal("a certificate that the service did not sign")?;
+    let key = &opening.keys.certificate;
+    jws::open::<Value>(Purpose::Certificate, key, certificate.as_bytes()).or_internal(UNSIGNED)?;
 
-    let result = SignedResult::parse(&certificate)?;
-    let digest = Digest::of(certificate.as_bytes());
+    let mut result = SignedResult::parse(&certificate)?;
+    if let Some(public) = &public {
+        let stated = PublicCertificate::open(public.as_bytes(), key).or_internal(UNSIGNED)?;
+        result.supersedes = stated.correction.map(|correction| correction.supersedes);
+    }
+
+    let public_certificate = public.unwrap_or_else(|| certificate.clone());
+    let digest = Digest::of(public_certificate.as_bytes());
     let objection_deadline = polls::objection_deadline(&poll);
     let objections_unanswered = polls::count_open_objections(ctx, &poll)?;
     Ok(CertifiedResult {
         poll,
         counted_at: outcome.counted_at,
-        public_certificate: certificate.clone(),
+        public_certificate,
         certificate,
         result,
         digest,

@@ -11,10 +11,11 @@ use yepiao_election::envelope::Note;
 use yepiao_election::log::leaf::Leaf;
 use yepiao_election::paper::Sheet;
 use yepiao_election::paper::check::content_faults;
-use yepiao_election::record::{Record, audit};
+use yepiao_election::record::{Record, RecordReport, audit, audit_editions};
 use yepiao_store::voting::log as logs;
 
 use crate::base::fields;
+use crate::voting::counting::OutputFiles;
 use crate::voting::polls::Poll;
 use crate::voting::{log, opening, paper};
 use crate::{Context, Faults, OptionExt, Result, ResultExt as _, write_error};
@@ -60,23 +61,37 @@ pub(crate) fn sign_sheet(ctx: &mut Context<'_>, poll: &Poll, sheet: &Sheet) -> R
     Ok(String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?)
 }
 
-/// Audits the record just as a third party would. A failed audit is an internal error, and nothing
-/// is published.
-pub(super) fn audit_record_file<F: Read + Seek + Send>(mut file: F) -> Result<(F, Digest)> {
-    file.rewind().map_err(write_error)?;
-    let mut hasher = HashWriter(Hasher::default());
-    io::copy(&mut file, &mut hasher).map_err(write_error)?;
-    file.rewind().map_err(write_error)?;
-
-    let record = Record::open(file).map_err(write_error)?;
-    let audit_result = audit(&record, &mut |_| {});
-    if !audit_result.report.is_valid() {
-        let first = audit_result.report.checks.iter().flat_map(|check| &check.findings).next();
-        let message = first
-            .map_or_else(String::new, |finding| format!("{}: {}", finding.file, finding.fault));
-        return Err(write_error(format!("the audit of the own record failed: {message}")));
+/// Audits both editions of a record just as a third party would, and returns the digest of the one
+/// that the public gets. A failed audit is an internal error, and nothing is published.
+pub(super) fn audit_files<F: Read + Seek + Send>(
+    mut files: OutputFiles<F>,
+) -> Result<(OutputFiles<F>, Digest)> {
+    let full = Record::open(&mut files.full_record).map_err(write_error)?;
+    match &mut files.public_record {
+        Some(public) => {
+            let public = Record::open(public).map_err(write_error)?;
+            audit_editions(&full, &public).iter().try_for_each(check_report)?;
+        }
+        None => check_report(&audit(&full, &mut |_| {}).report)?,
     }
-    Ok((record.into_inner(), hasher.0.finish()))
+    drop(full);
+
+    let published = files.public_record.as_mut().unwrap_or(&mut files.full_record);
+    let mut hasher = HashWriter(Hasher::default());
+    published.rewind().map_err(write_error)?;
+    io::copy(published, &mut hasher).map_err(write_error)?;
+    Ok((files, hasher.0.finish()))
+}
+
+fn check_report(report: &RecordReport) -> Result<()> {
+    if report.is_valid() {
+        return Ok(());
+    }
+
+    let first = report.checks.iter().flat_map(|check| &check.findings).next();
+    let message =
+        first.map_or_else(String::new, |finding| format!("{}: {}", finding.file, finding.fault));
+    Err(write_error(format!("the audit of the own record failed: {message}")))
 }
 
 struct HashWriter(Hasher);

@@ -2,6 +2,8 @@
 //! that results from replaying them, and the ballots (one page at a time).
 
 use yepiao_election::channels::line::{Line, minute};
+use yepiao_election::channels::public_turnout::PublicTurnout;
+use yepiao_election::channels::turnout::Participation;
 use yepiao_election::credential::CredentialList;
 use yepiao_election::log::replay::{History, Replay};
 use yepiao_election::log::rules::Rules;
@@ -131,6 +133,15 @@ impl RecordSource {
         }
         lines.sort_by_key(|line| line.index);
         Ok(lines)
+    }
+
+    pub(super) fn participation(&self, lines: &[Line]) -> Result<Participation> {
+        let participation = Participation::of(&self.history, lines, &self.area_credentials);
+        Ok(participation.or_corrupt("turnout.json")?)
+    }
+
+    pub(super) fn public_turnout(&self, participation: Participation) -> PublicTurnout {
+        PublicTurnout::of(participation, &self.history, &self.area_credentials)
     }
 
     fn line(&self, row: &CastMethod) -> Result<Line> {

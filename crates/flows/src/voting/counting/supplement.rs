@@ -2,15 +2,14 @@
 
 use std::ops::Range;
 
-use yepiao_election::disclosure::Facts;
-use yepiao_election::log::leaf::Leaf;
-use yepiao_election::record::Supplement;
+use yepiao_election::record::{RecordFormat, Supplement};
 use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::erasure;
-use yepiao_store::voting::count::{self, Outcome};
+use yepiao_store::voting::count;
 use yepiao_store::voting::log as logs;
 
-use crate::{Context, Result, ResultExt as _};
+use crate::voting::counting::{read_facts, record_format};
+use crate::{Context, Result};
 
 /// Has the record written again if the log states facts that it does not carry yet.
 pub(crate) fn update_supplement(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
@@ -27,13 +26,20 @@ pub(crate) fn update_supplement(ctx: &mut Context<'_>, id: &PollId) -> Result<()
     Ok(())
 }
 
+/// Returns the supplement that covers these `entries` after the count. Every counted record with
+/// editions has one, but an older record only if they state facts.
 pub(super) fn load_supplement(
     ctx: &mut Context<'_>,
-    outcome: &Outcome,
+    id: &PollId,
+    entries: Range<i64>,
 ) -> Result<Option<Supplement>> {
-    let Some(end) = outcome.supplement_size else { return Ok(None) };
-    let size = u64::try_from(end)?;
-    let facts = read_facts(ctx, &outcome.poll_id, outcome.size..end)?;
+    let size = u64::try_from(entries.end)?;
+    let start = match record_format(ctx, id)? {
+        RecordFormat::TwoEditions => 0,
+        RecordFormat::Single => entries.start,
+    };
+
+    let facts = read_facts(ctx, id, start..entries.end)?;
     Ok(facts.map(|facts| Supplement { facts, size }))
 }
 
@@ -41,20 +47,4 @@ pub(super) fn load_supplement(
 pub fn is_record_outdated(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
     let outcome = count::outcome(ctx.conn, id)?;
     Ok(outcome.is_some_and(|outcome| outcome.is_revised() && outcome.corrected_record.is_none()))
-}
-
-/// Returns the last facts that these log entries state.
-pub(crate) fn read_facts(
-    ctx: &mut Context<'_>,
-    id: &PollId,
-    entries: Range<i64>,
-) -> Result<Option<Facts>> {
-    let rows = logs::leaves(ctx.conn, id, entries)?;
-
-    let mut latest = None;
-    for row in rows.iter().filter(|row| Facts::may_be_in(row.leaf.as_bytes())) {
-        let leaf = Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?;
-        Facts::update(&mut latest, &leaf.entry).or_corrupt("log_leaves.leaf")?;
-    }
-    Ok(latest)
 }

@@ -1,5 +1,5 @@
 //! Accepts the trustees' submissions after voting ends: first the signed closing statement, then
-//! the decryption shares of both sums with their strong proof.
+//! the decryption shares of both sums with their strong proofs.
 //!
 //! Each submission is verified, stored exactly as the trustee's program wrote it
 //! (`yepiao trustee sign`, `decrypt`), and never changed. If it is invalid, the error names the
@@ -11,7 +11,7 @@ use yepiao_election::json::from_canonical;
 use yepiao_election::language::Text;
 use yepiao_election::log::closing::ClosingSignature;
 use yepiao_election::participants::custody::{Contribution, DecryptFault, SignedStatement};
-use yepiao_election::record::{RecordFormat, ToDecrypt};
+use yepiao_election::record::ToDecrypt;
 use yepiao_election::tally::EncryptedTally;
 use yepiao_election::trustees::{Group, Trustees};
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
@@ -21,7 +21,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::column;
 use crate::voting::counting::progress::{Progress, load_progress};
 use crate::voting::counting::{
-    Context, Error, InternalError, Refusal, assemble_closing, parse_statement,
+    Context, Error, InternalError, Refusal, assemble_closing, parse_statement, record_format,
 };
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::{self, LockedPoll, Poll};
@@ -61,7 +61,7 @@ pub(crate) fn load_decrypt_input(
         return Err(inconsistent(poll, "has an invalid list of trustees"));
     }
     Ok(ToDecrypt {
-        format: RecordFormat::Single,
+        format: record_format(ctx, &poll.row.id)?,
         opening: parsed_opening.opening,
         election: parsed_opening.election,
         trustees,
@@ -284,16 +284,17 @@ const fn describe_fault(fault: &DecryptFault) -> (&'static str, Text) {
         DecryptFault::Share(_) => {
             ("share", ["开票数据或者它的证明不对", "a partial decryption or its proof is invalid"])
         }
-        DecryptFault::NoPeopleProof => (
-            "strong",
-            [
-                "是旧版程序做的，请重新下载程序",
-                "it was made by an older program, so download it again",
-            ],
-        ),
         DecryptFault::Strong(_) => {
             ("strong", ["对两个合计的证明不对", "the proof for the two totals is invalid"])
         }
+        DecryptFault::NoPeopleProof => (
+            "old_program",
+            [
+                "保管人的程序是旧版的。请重新下载程序，再用原来的钥匙开票",
+                "it comes from an older program. Download the program again, and decrypt with the \
+                 same key",
+            ],
+        ),
         DecryptFault::Key(_)
         | DecryptFault::Lock(_)
         | DecryptFault::NotLocked

@@ -8,12 +8,12 @@ use yepiao_assembly::term::Term;
 use yepiao_election::outcome::{MatterVerdict, Subject};
 use yepiao_store::governance::duty;
 use yepiao_store::ids::{CommunityId, PollId};
-use yepiao_store::voting::{count, poll};
+use yepiao_store::voting::{count, log as logs, poll};
 
 use crate::base::column;
 use crate::voting::polls::signed_result::SignedResult;
 use crate::voting::polls::{self, Poll};
-use crate::{Context, Refusal, Result};
+use crate::{Context, Result};
 
 const COUNTED_PHASES: [Phase; 4] = [Phase::Counted, Phase::Published, Phase::Final, Phase::Filed];
 
@@ -23,7 +23,7 @@ struct RecordedFigures {
     totals: Option<Totals>,
 }
 
-/// Lists the caveats of a counted poll, the most serious first.
+/// Lists the caveats of a poll whose log has closed, the most serious first.
 pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Caveat>> {
     let place = poll.find_unsupported_place(ctx)?;
 
@@ -55,9 +55,17 @@ pub fn find_for_term(ctx: &mut Context<'_>, term: &Term) -> Result<Option<Caveat
 fn find_phone_votes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Caveat>> {
     let Some(source) = poll.find_platform_warning() else { return Ok(None) };
 
-    let outcome = count::outcome(ctx.conn, &poll.row.id)?.ok_or(Refusal::NotCounted)?;
-    let turnout = SignedResult::parse(&outcome.certificate)?.participation;
-    let has_phone_votes = turnout.electronic.people > 0 || turnout.assisted.people > 0;
+    let id = &poll.row.id;
+    // The participants are erased in the end, but the first facts are logged before the count.
+    let has_phone_votes = match count::outcome(ctx.conn, id)? {
+        Some(outcome) => {
+            let turnout = SignedResult::parse(&outcome.certificate)?.participation;
+            turnout.electronic.people > 0 || turnout.assisted.people > 0
+        }
+        None => logs::list_participations(ctx.conn, id)?
+            .iter()
+            .any(|voter| voter.ballot_idx.is_some() && voter.paper_idx.is_none()),
+    };
     Ok(has_phone_votes.then_some(Caveat::PhoneVotes { source }))
 }
 

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_election::disclosure::{Addendum, Doubt, Facts, Incident, ShortPeriod};
+use yepiao_assembly::caveat::Caveat;
+use yepiao_election::disclosure::{
+    Addendum, Doubt, EarlyEnd, Facts, Incident, PlaceWarning, ShortPeriod,
+};
 use yepiao_election::weight::Weight;
 
 use crate::Result;
@@ -15,6 +18,8 @@ use crate::voting::rulings::{self, Ruling};
 pub(super) struct AtCount {
     incidents: Vec<Incident>,
     addenda: Vec<Addendum>,
+    /// Once signed, these stay even if staff move the community to another place.
+    place_warnings: Vec<PlaceWarning>,
 }
 
 /// Everything that can still change after the count, as it is now.
@@ -28,6 +33,7 @@ pub(super) struct LaterEvents {
     pub(super) loss: Option<Addendum>,
     pub(super) upheld: Vec<Upheld>,
     pub(super) rulings: Vec<Ruling>,
+    pub(super) caveats: Vec<Caveat>,
 }
 
 /// The events that depend on erasable data. They are also slow to find.
@@ -37,6 +43,7 @@ pub(super) struct ErasableEvents {
     pub(super) periods: Vec<ShortPeriod>,
     /// The number of rejected objections that nobody could review.
     pub(super) rejected_alone: u32,
+    pub(super) early_end: Option<EarlyEnd>,
 }
 
 impl AtCount {
@@ -52,7 +59,9 @@ impl AtCount {
                     | Addendum::ObjectionsUpheld { .. }
             )
         };
+        let is_lasting = |warning: &&PlaceWarning| warning.code != Caveat::RULES_NOT_ADOPTED;
         Self {
+            place_warnings: stated.place_warnings.iter().filter(is_lasting).cloned().collect(),
             incidents: stated.incidents.clone(),
             addenda: stated.addenda.iter().filter(is_fixed).cloned().collect(),
         }
@@ -70,13 +79,14 @@ impl ErasableEvents {
             doubts: logged.doubts.clone(),
             periods: logged.periods.clone(),
             rejected_alone: rejected_alone.unwrap_or(0),
+            early_end: logged.early_end,
         }
     }
 }
 
 pub(super) fn compute(at_count: AtCount, later: LaterEvents) -> Result<Facts> {
-    let LaterEvents { erasable, omission, unproven_notice, loss, upheld, rulings } = later;
-    let ErasableEvents { doubts, periods, rejected_alone: count } = erasable;
+    let LaterEvents { erasable, omission, unproven_notice, loss, upheld, rulings, caveats } = later;
+    let ErasableEvents { doubts, periods, rejected_alone: count, early_end } = erasable;
 
     let omitted = Addendum::weigh_omitted(omission.as_slice()).upheld;
     // Stored logs have this order. Another would look like a change, and revise their records.
@@ -93,13 +103,29 @@ pub(super) fn compute(at_count: AtCount, later: LaterEvents) -> Result<Facts> {
         periods,
         incidents: at_count.incidents,
         addenda: at_count.addenda.into_iter().chain(later_addenda.into_iter().flatten()).collect(),
+        early_end,
+        place_warnings: list_place_warnings(at_count.place_warnings, &caveats),
         ..Facts::default()
     };
     rulings::apply_to_facts(unruled, &rulings, &upheld)
 }
 
+fn list_place_warnings(mut warnings: Vec<PlaceWarning>, caveats: &[Caveat]) -> Vec<PlaceWarning> {
+    for caveat in caveats {
+        if warnings.iter().all(|warning| warning.code != caveat.code()) {
+            let [zh, en] = caveat.explain();
+            warnings.push(PlaceWarning { code: caveat.code().to_owned(), zh, en });
+        }
+    }
+
+    // This one can lapse, so it has a fixed place whenever the others were added.
+    warnings.sort_by_key(|warning| warning.code != Caveat::RULES_NOT_ADOPTED);
+    warnings
+}
+
 #[cfg(test)]
 mod tests {
+    use yepiao_assembly::caveat::MissingRules;
     use yepiao_store::Timestamp;
     use yepiao_store::voting::objection::ObjectionTopic;
 
@@ -109,7 +135,7 @@ mod tests {
     const OMISSION: Addendum = Addendum::OwnersOmitted { omitted: ONE_FLAT, upheld: ONE_FLAT };
 
     fn at_count() -> AtCount {
-        AtCount { incidents: Vec::new(), addenda: vec![Addendum::TicksUnmatched { count: 2 }] }
+        AtCount { addenda: vec![Addendum::TicksUnmatched { count: 2 }], ..AtCount::default() }
     }
 
     fn uphold(about: ObjectionTopic) -> Upheld {
@@ -131,6 +157,7 @@ mod tests {
                 doubts: BTreeMap::from([(Doubt::Challenged, ONE_FLAT)]),
                 periods: Vec::new(),
                 rejected_alone: 3,
+                early_end: Some(EarlyEnd { confirmed: 1, reopened: false }),
             },
             omission: Some(OMISSION),
             unproven_notice: Some(Addendum::NoticeUnproven { reason: "下雨".into() }),
@@ -179,6 +206,25 @@ mod tests {
         let later = LaterEvents { omission: Some(OMISSION), upheld, ..LaterEvents::default() };
 
         assert_eq!(compute(AtCount::default(), later).unwrap().addenda, [OMISSION]);
+    }
+
+    #[test]
+    fn a_place_warning_stays_unless_a_later_vote_adopts_the_rules() {
+        let missing = MissingRules::Both;
+        let caveats = vec![
+            Caveat::RulesNotAdopted { missing, source: "第 1 条".into() },
+            Caveat::PhoneVotes { source: "第 2 条".into() },
+        ];
+        let list_codes = |facts: Facts| -> Vec<String> {
+            facts.place_warnings.into_iter().map(|warning| warning.code).collect()
+        };
+
+        let later = LaterEvents { caveats, ..LaterEvents::default() };
+        let logged = compute(AtCount::default(), later).unwrap();
+        let without_caveats = compute(AtCount::of(&logged), LaterEvents::default()).unwrap();
+
+        assert_eq!(list_codes(logged), ["rules_not_adopted", "official_platform"]);
+        assert_eq!(list_codes(without_caveats), ["official_platform"]);
     }
 
     #[test]

@@ -7,7 +7,7 @@ use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log as logs, poll, restoration};
 
 use crate::voting::counting;
-use crate::voting::disclosure::{append, find_current, find_logged};
+use crate::voting::disclosure::{find_current, find_logged};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Result};
 
@@ -16,7 +16,6 @@ const UNSETTLED: &[Phase] = &[Phase::Closed, Phase::Counted, Phase::Published];
 
 /// A counted poll's facts, as the database and the log have them.
 struct Comparison {
-    poll: Poll,
     state: State,
     current: Facts,
     logged: Option<Facts>,
@@ -70,7 +69,7 @@ pub(crate) fn log_now(
     declared: Option<Addendum>,
 ) -> Result<()> {
     logs::lock(ctx.conn, id)?;
-    let Some(Comparison { poll, state, mut current, logged }) = compare(ctx, id)? else {
+    let Some(Comparison { state, mut current, logged }) = compare(ctx, id)? else {
         return Ok(());
     };
 
@@ -81,7 +80,7 @@ pub(crate) fn log_now(
     if logged.as_ref() == Some(&current) {
         return Ok(());
     }
-    append(ctx, &poll, state, &current)
+    counting::append_facts(ctx, id, state, &current)
 }
 
 /// Returns `None` before the tally sheet is logged, and for a cancelled poll.
@@ -93,5 +92,5 @@ fn compare(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Comparison>> {
     let poll = polls::load_as_system(ctx, id)?;
     let logged = find_logged(ctx, &log)?;
     let current = find_current(ctx, &poll, &log, logged.as_ref())?;
-    Ok(Some(Comparison { poll, state, current, logged }))
+    Ok(Some(Comparison { state, current, logged }))
 }

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use yepiao_election::disclosure::{Addendum, Doubt, Facts};
+use yepiao_election::record::RecordFormat;
 use yepiao_election::weight::Weight;
 
 use crate::voting::disclosure::current::{ErasableEvents, LaterEvents};
-use crate::voting::disclosure::{lost_entries, omissions, short_periods};
+use crate::voting::disclosure::{caveats, lost_entries, omissions, short_periods};
 use crate::voting::polls::Poll;
 use crate::voting::rulings::oversight;
-use crate::voting::{findings, rulings};
+use crate::voting::{counting, early_end, findings, rulings};
 use crate::{Context, Result};
 
 impl ErasableEvents {
@@ -22,6 +23,11 @@ impl ErasableEvents {
             doubts,
             periods: short_periods::list(ctx, poll)?,
             rejected_alone: u32::try_from(oversight::list_rejected_alone(ctx, poll)?.len())?,
+            early_end: if can_sign_warnings(ctx, poll)? {
+                early_end::find(ctx, poll)?
+            } else {
+                None
+            },
         })
     }
 }
@@ -53,6 +59,16 @@ impl LaterEvents {
             loss: lost_entries::find(ctx, &poll.row.id, loss)?,
             upheld,
             rulings: rulings::list(ctx, poll)?,
+            caveats: if can_sign_warnings(ctx, poll)? {
+                caveats::list(ctx, poll)?
+            } else {
+                Vec::new()
+            },
         })
     }
+}
+
+/// Whether the facts have fields for an early end and for place warnings.
+pub(super) fn can_sign_warnings(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(counting::record_format(ctx, &poll.row.id)? == RecordFormat::TwoEditions)
 }

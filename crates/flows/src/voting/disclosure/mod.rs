@@ -30,15 +30,15 @@ pub use printed::{PrintedDisclosure, load_printed};
 pub(crate) use scales::Scales;
 use yepiao_election::certificate::Decision;
 use yepiao_election::disclosure::{Disclosure, Facts};
-use yepiao_election::log::leaf::{Entry, State};
+use yepiao_election::log::leaf::State;
 use yepiao_election::record::Edition;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
 use yepiao_store::voting::log::{self as logs, Log};
 
 use self::current::{AtCount, ErasableEvents, LaterEvents};
+use crate::voting::counting;
 use crate::voting::polls::Poll;
-use crate::voting::{counting, log};
 use crate::{Context, Refusal, Result, ResultExt as _};
 
 /// Returns the disclosure of a poll's current result, or fails with [`Refusal::NotCounted`].
@@ -103,7 +103,7 @@ pub(crate) fn load_facts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
 pub(crate) fn log_before_sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     logs::lock(ctx.conn, &poll.row.id)?.ok_or(Refusal::NotCounted)?;
     let facts = find_before_sheet(ctx, poll)?;
-    append(ctx, poll, State::Closed, &facts)
+    counting::append_facts(ctx, &poll.row.id, State::Closed, &facts)
 }
 
 fn find_before_sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
@@ -141,11 +141,4 @@ fn find_logged(ctx: &mut Context<'_>, log: &Log) -> Result<Option<Facts>> {
     let Some(sheet) = log.sheet_at else { return Ok(None) };
     // The first statement takes up to two entries just before the sheet.
     counting::read_facts(ctx, &log.poll_id, sheet.saturating_sub(2).max(0)..log.size)
-}
-
-fn append(ctx: &mut Context<'_>, poll: &Poll, state: State, facts: &Facts) -> Result<()> {
-    for reason in facts.to_reasons().or_corrupt("log_leaves.leaf")? {
-        log::append(ctx, &poll.row.id, Entry::State { state, reason: Some(reason) })?;
-    }
-    Ok(())
 }

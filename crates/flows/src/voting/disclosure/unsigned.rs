@@ -4,6 +4,7 @@ use yepiao_election::disclosure::{Line, Remark};
 use yepiao_election::language::Text;
 
 use super::caveats;
+use super::later::can_sign_warnings;
 use crate::voting::basis;
 use crate::voting::early_end;
 use crate::voting::polls::Poll;
@@ -20,8 +21,12 @@ pub(super) fn list_lines(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Line>
     if let Some(lost) = basis::find_lost(ctx, poll)? {
         lines.push(Line::new(Remark::Annulled, lost.describe()));
     }
-    if let Some(text) = early_end::describe(ctx, poll)? {
-        lines.push(Line::new(Remark::ShortPeriod, text));
+    if can_sign_warnings(ctx, poll)? {
+        return Ok(lines);
+    }
+
+    if let Some(early_end) = early_end::find(ctx, poll)? {
+        lines.push(Line::new(Remark::ShortPeriod, early_end.describe()));
     }
     for caveat in caveats::list(ctx, poll)? {
         lines.push(Line::new(Remark::LocalLaw, caveat.explain()));

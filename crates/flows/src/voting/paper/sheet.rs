@@ -184,7 +184,7 @@ fn seal_reviewed_sheet(
         log_sheet(ctx, poll, &mut count, &sheet)?
     } else {
         let text = store_sheet(ctx, poll, &mut count, &sheet)?;
-        let digest = Digest::of(text.as_bytes());
+        let digest = counting::digest_sheet(ctx, &poll.row.id, &text)?;
         rulings::finish_recount(ctx, poll, text)?;
         digest
     };
@@ -206,7 +206,9 @@ fn log_sheet(
     sheet: &Sheet,
 ) -> Result<Digest> {
     let id = &poll.row.id;
-    let digest = Digest::of(store_sheet(ctx, poll, count, sheet)?.as_bytes());
+    let text = store_sheet(ctx, poll, count, sheet)?;
+    let digest = counting::digest_sheet(ctx, id, &text)?;
+
     disclosure::log_before_sheet(ctx, poll)?;
     log::append(ctx, id, Entry::Sheet { sha256: digest })?;
     Ok(digest)
@@ -237,13 +239,13 @@ pub fn is_ready(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     Ok(sealed || count_papers_by_state(ctx, &poll.row.id)?.returned == 0)
 }
 
-/// Loads `paper.json` exactly as it was logged.
+/// Loads the logged sheet, with exact areas.
 pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<String> {
     let sheet = paper::find_count(ctx.conn, id)?.and_then(|count| count.sheet);
     sheet.or_inconsistent(id, "has a logged tally sheet that is not stored")
 }
 
-/// Returns `paper.json` of a closed poll. It is logged before the electronic count, so that nobody
+/// Returns a closed poll's exact sheet. It is logged before the electronic count, so that nobody
 /// can adjust one count after seeing the other. If no envelope was returned, the first call creates
 /// the sheet. Otherwise this fails with [`Refusal::PapersNotAgreed`] until the tellers seal it.
 pub fn sheet(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<Vec<u8>> {

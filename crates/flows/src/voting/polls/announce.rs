@@ -45,6 +45,8 @@ pub fn announce(
         roll::check_namesakes(ctx, poll, version)?;
     }
     offers::draw_offer_order(poll, ctx.now)?;
+    poll.widen_rules()?;
+    poll.fix_ballot_kind()?;
 
     let (action, package) = prepare_announcement(ctx, access, poll, meeting)?;
     apply(ctx, access, poll, action, reasons)?;

@@ -9,7 +9,7 @@ use yepiao_election::package::{
     AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer,
     Part, Scope,
 };
-use yepiao_election::rules::fit_rules;
+use yepiao_election::rules::widen_rules;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::term;
 use yepiao_store::ids::{CommunityId, NamedListId, PollId};
@@ -140,13 +140,13 @@ fn new_poll_row(ctx: &mut Context<'_>, community_id: CommunityId, rules: String)
 }
 
 /// Builds the row for a new poll with these items, and the texts and rules of `source`. Holidays
-/// that were announced since are added. The rules get the oldest schema that suits the items.
+/// that were announced since are added.
 pub(crate) fn copy_poll_row(
     ctx: &mut Context<'_>,
     source: &Poll,
     items: &[AgendaItem],
 ) -> Result<Row> {
-    let rules = fit_rules(&super::add_missing_holidays(ctx, &source.row.rules)?, items);
+    let rules = widen_rules(&super::add_missing_holidays(ctx, &source.row.rules)?);
     Ok(Row {
         title: source.row.title.clone(),
         text: source.row.text.clone(),
@@ -272,7 +272,7 @@ fn set_content(
 
     poll.meaning = super::meaning::merge(poll, &items, &content.meaning)?;
     poll.items = items;
-    poll.fit_rules()?;
+    poll.widen_rules()?;
 
     let elections =
         poll.items.iter().enumerate().filter(|(_, item)| matches!(item, AgendaItem::Committee(_)));

@@ -200,7 +200,7 @@ impl Poll {
         if course.phase() == Phase::Draft
             && let Some(text) = yepiao_election::rules::update_rules(&row.rules, &rules.rules().id)
         {
-            row.rules = yepiao_election::rules::fit_rules(&text, &items);
+            row.rules = yepiao_election::rules::widen_rules(&text);
             rules = community_rules::parse_rules(&row.rules)?;
         }
 
@@ -366,10 +366,10 @@ impl Poll {
     /// digest of an empty text instead.
     fn draft_package(&self, community: &Community) -> Agenda {
         let mut package = Agenda {
-            version: 1,
+            version: 3,
             community: community.name.clone(),
             title: self.row.title.clone(),
-            text: self.package_text(),
+            text: self.row.text.clone(),
             items: self.items.clone(),
             rules: self.rules.digest(),
             roll: self.course.roll().map_or_else(|| Digest::of(b""), |roll| roll.digest),
@@ -380,9 +380,7 @@ impl Poll {
             ballot: None,
             participation_visible: None,
         };
-        // Released verifiers only read version 1, so use it unless the package needs a newer
-        // feature.
-        package.version = package.least_version();
+        self.state_method(&mut package);
         package
     }
 }

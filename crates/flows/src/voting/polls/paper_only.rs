@@ -1,12 +1,14 @@
 //! Polls in which everybody votes on paper, with secret or signed (记名) ballots.
 //!
-//! The rule `channel` keeps saying what the law permits, because released verifiers would reject a
-//! new value. The service enforces the setting, and the package's text records it.
+//! The rule `channel` says what the law permits. The package states how this poll votes, and
+//! verifiers hold the log to it.
 
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::place::{BallotLaw, Place};
+use yepiao_election::package::{Agenda, Secrecy};
 
+use crate::base::column;
 use crate::voting::polls::Poll;
 use crate::{Context, Error, Refusal, Result};
 
@@ -15,14 +17,6 @@ use crate::{Context, Error, Refusal, Result};
 pub struct VotingMethod {
     pub is_paper_only: Option<bool>,
     pub ballot: Option<BallotKind>,
-}
-
-/// Announced packages are rebuilt with these sentences, so they must never change.
-const fn describe_in_package(ballot: BallotKind) -> &'static str {
-    match ballot {
-        BallotKind::Secret => "本次表决只用纸质选票。",
-        BallotKind::Signed => "本次表决只用纸质选票，记名投票。",
-    }
 }
 
 impl Poll {
@@ -60,7 +54,18 @@ impl Poll {
 
     /// Whether each flat's choice will be posted, which is possible only with signed ballots.
     pub fn posts_choices(&self) -> bool {
-        self.has_signed_ballots() && self.find_duty_to_post_choices().is_some()
+        let announced = self.course.announced().and(self.meaning.posts_choices);
+        announced.unwrap_or_else(|| {
+            self.has_signed_ballots() && self.find_duty_to_post_choices().is_some()
+        })
+    }
+
+    /// Stores what the package is about to say, because the convener and the place's law can still
+    /// be corrected afterwards.
+    pub(super) fn fix_ballot_kind(&mut self) -> Result<()> {
+        self.meaning.posts_choices = Some(self.posts_choices());
+        self.row.meaning = column::to_json("polls.meaning", &self.meaning)?;
+        Ok(())
     }
 
     /// Refuses anything that would give a voter a slip in a paper-only poll.
@@ -68,9 +73,31 @@ impl Poll {
         if self.is_paper_only() { Err(Refusal::PaperOnly) } else { Ok(()) }
     }
 
-    /// The poll's description as it appears in the package.
-    pub(super) fn package_text(&self) -> String {
-        let sentence = describe_in_package(self.ballot());
+    /// States in the poll's package how owners vote.
+    pub(super) fn state_method(&self, package: &mut Agenda) {
+        let has_older_package =
+            self.course.announced().is_some() && self.meaning.posts_choices.is_none();
+        if has_older_package {
+            package.text = self.describe_in_older_package();
+            package.version = package.least_version();
+            return;
+        }
+
+        package.paper_only = Some(self.is_paper_only());
+        package.participation_visible = Some(false);
+        package.ballot = Some(match self.ballot() {
+            BallotKind::Secret => Secrecy::Secret,
+            BallotKind::Signed if self.posts_choices() => Secrecy::Posted,
+            BallotKind::Signed => Secrecy::Signed,
+        });
+    }
+
+    /// Packages of versions 1 and 2 are rebuilt with these sentences, so they must never change.
+    fn describe_in_older_package(&self) -> String {
+        let sentence = match self.ballot() {
+            BallotKind::Secret => "本次表决只用纸质选票。",
+            BallotKind::Signed => "本次表决只用纸质选票，记名投票。",
+        };
         match self.row.text.as_str() {
             text if !self.is_paper_only() => text.to_owned(),
             "" => sentence.to_owned(),

@@ -115,7 +115,7 @@ pub(crate) fn follow_place(
 
     let has_default_method = poll.method() == adapt(poll.find_default_method(ctx));
     poll.row.rules = community_rules::move_rules(ctx, &poll.row.rules, &place)?;
-    poll.fit_rules()?;
+    poll.widen_rules()?;
     poll.set_voting_method();
     if has_default_method {
         let method = adapt(poll.find_default_method(ctx));

@@ -15,6 +15,7 @@ use crate::accounts::events::EventType;
 use crate::accounts::rehearsal;
 use crate::accounts::two_people::TwoPeople;
 use crate::base::fields;
+use crate::voting::counting::result_code;
 use crate::voting::polls::{
     Action, CommunityAccess, Context, LockedPoll, Poll, Refusal, WaiverReasons, apply,
     apply_as_system, apply_by_ruling, load_decisions, local_day, reasons, save, serialize_course,
@@ -124,7 +125,7 @@ fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 pub(crate) fn build_publish_action(ctx: &mut Context<'_>, poll: &Poll) -> Result<Action> {
     let outcome = count::outcome(ctx.conn, &poll.row.id)?
         .ok_or(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())))?;
-    Ok(Action::PublishResult { certificate: Digest::of(outcome.certificate.as_bytes()) })
+    Ok(Action::PublishResult { certificate: result_code(&outcome) })
 }
 
 const fn finalize_action(objections: Objections) -> Action {

@@ -3,7 +3,7 @@
 
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::package::AgendaFault;
-use yepiao_election::rules::{Adjustment, fit_rules, widen_rules};
+use yepiao_election::rules::{Adjustment, widen_rules};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::communities;
@@ -12,10 +12,10 @@ use crate::voting::polls::{CommunityAccess, Context, Error, LockedPoll, Poll, Re
 use crate::{Result, inconsistent};
 
 impl Poll {
-    /// Rewrites the rules in the oldest schema that suits the questions. The law that they state
-    /// stays the same, so this is allowed after the roll has been published.
-    pub(super) fn fit_rules(&mut self) -> Result<()> {
-        self.row.rules = fit_rules(&self.row.rules, &self.items);
+    /// Rewrites the rules in the newest schema. The law that they state stays the same, so this is
+    /// allowed after the roll has been published.
+    pub(super) fn widen_rules(&mut self) -> Result<()> {
+        self.row.rules = widen_rules(&self.row.rules);
         self.rules = parse_rules(&self.row.rules)?;
 
         self.course.replace_rules(self.rules.digest());
@@ -23,8 +23,8 @@ impl Poll {
         Ok(())
     }
 
-    /// Returns the largest committee that the law allows. The poll's own rule set stops at 11
-    /// seats unless its election has more, but a by-election can enlarge a committee beyond that.
+    /// Returns the largest committee that the law allows. An older poll's rule set may stop at 11
+    /// seats, but a by-election can enlarge a committee beyond that.
     pub(crate) fn find_max_seats(&self) -> Result<u16> {
         Ok(parse_rules(&widen_rules(&self.row.rules))?.rules().seats.value.max)
     }
@@ -44,7 +44,7 @@ pub fn choose_variants(
 
     let base_rules = rules_for_region(ctx, &poll.rules.rules().id)?;
     poll.row.rules = apply_changes(&base_rules, changes)?;
-    poll.fit_rules()?;
+    poll.widen_rules()?;
     poll.set_voting_method();
 
     let community = communities::get(ctx, access)?;
