@@ -52,7 +52,9 @@ fn assert_public_routes_have_no_areas(open: &Open<'_>) {
         assert_eq!(find_edition(open.server.get(&path)), Edition::Public);
         assert_eq!(find_edition(chair.get(&path)), Edition::Public);
     }
-    for path in ["area.bel", "opening/area.json"].map(|route| open.path(route)) {
+    for path in ["area.bel", "opening/area.json", "certificate.jws?exact=true"]
+        .map(|route| open.path(route))
+    {
         open.server.get(&path).problem(403, "full_record_only");
         chair.get(&path).problem(403, "full_record_only");
     }

@@ -11,6 +11,17 @@ use yepiao_flows::voting::counting::{self, full_record};
 
 use crate::voting::counting::VersionQuery;
 
+/// Query parameters that select one of a poll's certificates.
+#[derive(Debug, serde::Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct CertificateQuery {
+    /// Set to `true` to get the version from before any recount or annulment.
+    original: Option<bool>,
+    /// Set to `true` to get the certificate with exact areas. The answer is `403` unless the
+    /// result's `edition` is `full`, as with signed ballots.
+    exact: Option<bool>,
+}
+
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         download_certificate: Public,
@@ -28,20 +39,25 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/public/polls/{poll}/certificate.jws",
     tag = "counting",
     operation_id = "certificate",
-    params(PublicPollPath, VersionQuery),
+    params(PublicPollPath, CertificateQuery),
     responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
 )]
 async fn download_certificate(
     call: Call,
     path: PathParams<PublicPollPath>,
-    query: QueryParams<VersionQuery>,
+    query: QueryParams<CertificateQuery>,
 ) -> Answer {
-    let certified = call
+    let version = VersionQuery { original: query.original }.version();
+    let certificate = call
         .query_anonymous_value(move |ctx| {
-            Ok(counting::load_result(ctx, &path.poll, query.version())?)
+            if query.exact != Some(true) {
+                return Ok(counting::load_result(ctx, &path.poll, version)?.public_certificate);
+            }
+            counting::check_areas_are_public(ctx, &path.poll)?;
+            Ok(counting::load_result(ctx, &path.poll, version)?.certificate)
         })
         .await?;
-    Ok(to_response(certified.public_certificate, "public, max-age=60"))
+    Ok(to_response(certificate, "public, max-age=60"))
 }
 
 /// Download the signed certificate with exact areas.

@@ -219,7 +219,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("counting_share", &[TRUSTEE], &["record_not_ready", "too_few_signed", "shares_complete"]),
     ("polls_publish_result", &[], &["wrong_state", "objections_unanswered"]),
     ("counting_outcome", &[], &["not_counted"]),
-    ("counting_certificate", &[], &["not_counted"]),
+    ("counting_certificate", &[], &["not_counted", "full_record_only"]),
     ("counting_keys", &[], &[]),
     ("counting_record", &[RECORD], &["record_not_ready", "poll_cancelled", "restored"]),
 

@@ -36,8 +36,7 @@ pub fn public_edition(ctx: &mut Context<'_>, poll: &Poll) -> Result<Edition> {
     Ok(if is_all_public { Edition::Full } else { Edition::Public })
 }
 
-/// Refuses to hand out a poll's list of areas, unless its full record is public. The list shows
-/// which flat has which credential.
+/// Refuses a public request for any part of the full record, unless that record is public.
 pub fn check_areas_are_public(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
     let (poll, _) = polls::load_public(ctx, id)?;
     match public_edition(ctx, &poll)? {

@@ -106,7 +106,7 @@ refusal_table! {
             "The count is not ready to check and sign yet. Please come back later"
         ]
     ),
-    /// The file would show which flat has which credential.
+    /// The file has exact areas.
     FullRecordOnly => (
         403,
         "full_record_only",
