@@ -11,9 +11,14 @@ const { vote, namesArea } = defineProps<{
   /** Whether the bar has no label of its own. */
   namesArea?: boolean;
 }>();
-const ORDINARY = { reached: bilingual('过半', 'enough'), missed: bilingual('未过半', 'too little') };
-const SPECIAL = { reached: bilingual('够了', 'enough'), missed: bilingual('不够', 'too little') };
-const NAMED = { reached: 'by area', missed: 'too little area' };
+const ORDINARY = {
+  reached: { short: bilingual('过半', 'enough'), named: bilingual('面积过半', 'by area') },
+  missed: { short: bilingual('未过半', 'too little'), named: bilingual('面积未过半', 'too little area') },
+};
+const SPECIAL = {
+  reached: { short: bilingual('够了', 'enough'), named: bilingual('面积够了', 'by area') },
+  missed: { short: bilingual('不够', 'too little'), named: bilingual('面积不够', 'too little area') },
+};
 
 const label = computed((): Bilingual => {
   const { majority, mark = 0, share } = vote;
@@ -23,7 +28,7 @@ const label = computed((): Bilingual => {
   }
 
   const words = (mark > 1 / 2 ? SPECIAL : ORDINARY)[majority];
-  return namesArea ? bilingual(`面积${words.zh}`, NAMED[majority]) : words;
+  return namesArea ? words.named : words.short;
 });
 </script>
 
