@@ -6831,6 +6831,61 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/certificate.jws":
+    get:
+      tags:
+      - counting
+      summary: Download the signed certificate with exact areas.
+      description: |-
+        The public certificate has this one's SHA-256 in its field `exact`. Do not post it, because its
+        areas can reveal a household's choice. Downloads are logged.
+
+        **Roles:** `chair`, `supervisor`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
+      operationId: counting_download_exact_certificate
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: original
+        in: query
+        description: |-
+          Set to `true` to get the version from before any recount or annulment. A result's state,
+          rulings and disclosure are always the current ones.
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          description: A JWS
+          content:
+            text/plain:
+              schema:
+                type: string
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/contact":
     put:
       tags:
@@ -14328,6 +14383,86 @@ paths:
           $ref: "#/components/responses/UnprocessableContent"
         "428":
           $ref: "#/components/responses/PreconditionRequired"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/record":
+    get:
+      tags:
+      - counting
+      summary: Download the full record (完整档案) as `full-record.zip`.
+      description: |-
+        It is the public record together with `area.bel` and the exact areas, so `yepiao verify` can
+        check every area majority. Do not publish it, because it can reveal a household's choice.
+        Downloads are logged.
+
+        **Roles:** `chair`, `supervisor`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
+      operationId: counting_download_full_record
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: original
+        in: query
+        description: |-
+          Set to `true` to get the version from before any recount or annulment. A result's state,
+          rulings and disclosure are always the current ones.
+        required: false
+        schema:
+          type: boolean
+      - name: Range
+        in: header
+        description: A single range of bytes
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: A ZIP archive
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        "206":
+          description: The requested range
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -30365,7 +30500,9 @@ paths:
       tags:
       - counting
       summary: Download the archive of the count by area.
-      description: The archive can be read by `belenios-tool`.
+      description: |-
+        The archive can be read by `belenios-tool`. It is public only if the full record is, as with
+        signed ballots. Otherwise the answer is `403`, and the archive is in the full record.
       operationId: counting_area
       parameters:
       - name: poll
@@ -31328,7 +31465,10 @@ paths:
       tags:
       - counting
       summary: Download the signed certificate of the result.
-      description: The certificate is a compact JWS (EdDSA). Its key is in the poll's `jwks.json`.
+      description: |-
+        The certificate is a compact JWS (EdDSA). Its key is in the poll's `jwks.json`, and its SHA-256
+        is the result code. It has head counts and verdicts, but no exact area for any answer, unless
+        the poll was counted by version 0.7.0 or earlier.
       operationId: counting_certificate
       parameters:
       - name: poll
@@ -31339,9 +31479,15 @@ paths:
           type: string
       - name: original
         in: query
+        description: Set to `true` to get the version from before any recount or annulment.
+        required: false
+        schema:
+          type: boolean
+      - name: exact
+        in: query
         description: |-
-          Set to `true` to get the version from before any recount or annulment. A result's state,
-          rulings and disclosure are always the current ones.
+          Set to `true` to get the certificate with exact areas. The answer is `403` unless the
+          result's `edition` is `full`, as with signed ballots.
         required: false
         schema:
           type: boolean
@@ -31355,6 +31501,17 @@ paths:
               example: eyJhbGciOiJFZERTQSIsImtpZCI6IlMyUzhCdEV6ZzkyOVRUcFFRUV9IdFYxOVAwcUpjYnpoTUxod05uWWhLbWMiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiIyZjc3YWE1MTFmMzQ1YWIzZjFiYjhhM2UzZWQ5NTMwNDZhNGJkYTg4NDhlYTBjZmUxNWMwNDNjY2UxMWQ4YjUwIiwic2l6ZSI6MTJ9LCJmaWxlcyI6eyJhcmVhLmJlbCI6IjA2NmM3NGUwOTFhNDcwYjZhN2YxOTZjNzc1ODkzNzM1NjdmMTFmOWRiMDU2ZjZjOTRhNzU3M2NkNWFiYzg1MGIiLCJiYWxsb3RzLmpzb25sIjoiMmI5ZjgxYWQ5NzlhNGJlNzQwZjNhYjU3NzkzZDkzM2QzYTg3YjhkZWRlZThmYjRkNGQ2ZTk1ZGE2ODFjZmY5MCIsImNhc3QuanNvbmwiOiIwYWQ1MWJjOGUzNDY4NDI5NThjYWZmYTU0ZGUwMmQwZGRiYjM3ZWEwNzRkYzI4MjU4ZDg1ZGFhYjkyNmJjZmU4IiwiY2hlY2twb2ludCI6IjAzNDYyZGRjZTBhMzFhZjAxOTJlNTNjYTZlNGI5MDJmMTcxOTAyZTEwY2Q4ZDE5YmI3MWJhNGI5OTQ4N2EyZTEiLCJjbG9zaW5nLmpzb24iOiIyYThmNWQ2Mjc4MDA1ZTY5YTNjODlkYWJiMjU5MDJjOTNmODhhNTI3YTQ0OGI4MWZmZjIyZDQ3OGVjZWExYzljIiwibG9nLmpzb25sIjoiM2NhODEwMDI1NjA3ZmQ1ODM5ZmUxZGZkZDcyYWIyMDRmNzk4YTRiYTI1ZjRiOGE5MjVlMjg2NTdkODU1ZDkwOCIsIm9wZW5pbmcuanNvbiI6IjUyYTIwODllZWYzNWQ2ZGI0N2VhMGRhMGI3ZGE2NzY1MmI0YzUxZjNjM2I3NzlhODM4OTU3Y2Y1NjczYzc2MTQiLCJwYWNrYWdlLmpzb24iOiI3ZGRlMGFjZmM5ZDQ4ZGJmZDQ4NDIyN2FjMTkyYzIzNTBlZTU4MjFkNWM3OGFmYTJkMzdhZWYyMTljNDAxNWMwIiwicGFwZXIuanNvbiI6IjlmZWZmZDcxNjBiMzZjOTNlNjM1YzM5NDllNTcxMWQ1NThjYTQzM2Q1ZGQzYzFmZTJmZDg2ZDI2OGUxMjM1NWQiLCJwZW9wbGUuYmVsIjoiMjYwNDE5M2JlNDE2N2JhMTY1ODYxZDljMGEzNzAxYzI1MzM5MzYzOTNkMDA5OTg2ZGIyYzU0MjNjNjZlYzA2OCIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiJmN2ZhZDA0OTYyODYxMzQ0MTg4NTJhM2U1MzQyOTBmYmJjNzVhZTYxYzYyNGJkOGM3OTYwNTljZTUzMjQwY2I0Iiwic3Ryb25nLzMuanNvbiI6ImI1MzY4NmM2YzRhYjk3NTljZGY0YWZkZGY5YmI0NDA2NDNjNmUzZGM3Yzk2NTRlZmZjY2EwNzI2NGIxNjRmZmEiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM4MjQ3L3ZBWlJmN1EzbzU2a3Fkb3ZoOWIzV0ciLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiI1V1p5M3ZTZnl0N2ZyMUFlcWtXY29oWXRKTnBFWXdGa2RBZU9pUmdWcXJVIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6InZBWlJmN1EzbzU2a3Fkb3ZoOWIzV0cifQ.1clpZReeDSIdbzKMoKctIWcc32colash9lghHIiqvGrO6m9c0OxemNUn59zkFyodFNqhWv3pzDo1LBKFNuZoDw
         "400":
           $ref: "#/components/responses/BadRequest"
+        "403":
+          description: "- [`full_record_only`](/problems/full_record_only): This file could reveal a household's choice, so it is only in the full record. The chair, supervisors, auditors and trustees can download that"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
@@ -32631,7 +32788,8 @@ paths:
       summary: Download one of the files that were locked before the voting in a public poll.
       description: |-
         The exact bytes are returned, and they never change. `people.json` and `area.json` list every
-        voter, and are public only while the election record is public.
+        voter, and are public only while the election record is public. With secret ballots, `area.json`
+        answers `403`, because it shows which flat has which credential. It is part of the full record.
       operationId: public_file
       parameters:
       - name: poll
@@ -32931,8 +33089,10 @@ paths:
       - counting
       summary: Download the record (选举档案) as `record.zip`.
       description: |-
-        After voting ends it contains the data that trustees check. After the count it also has the
-        result. `yepiao verify` checks it.
+        After voting ends it has the log and the encrypted ballots, and after the count also the result.
+        `yepiao verify` checks it. This is the public edition, whoever asks, so it has no exact area for
+        any answer. Polls with signed ballots, and those counted by version 0.7.0 or earlier, have only
+        the full edition.
 
         The record and its archives stop being public 30 days after the poll is final or cancelled. A
         download then needs a staff access token or a download token (header `Yepiao-Secret`), and is
@@ -34365,6 +34525,61 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
+  /api/v1/public/trustee/record:
+    get:
+      tags:
+      - counting
+      summary: Download the full record, as a trustee.
+      description: |-
+        Trustees check it before they sign and decrypt. They can download it from the end of voting
+        until the result is final. Downloads are logged.
+      operationId: counting_download_trustee_record
+      parameters:
+      - name: Yepiao-Secret
+        in: header
+        description: The part of the trustee's link after `#`
+        required: true
+        schema:
+          type: string
+      - name: Range
+        in: header
+        description: A single range of bytes
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          description: A ZIP archive
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        "206":
+          description: The requested range
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - secret: []
   /api/v1/public/trustee/share:
     post:
       tags:
@@ -34416,7 +34631,7 @@ paths:
                     signed_at: "2026-07-16T01:01:06.905Z"
                 name: 街道办事处
                 place: 1
-                record: /api/v1/public/polls/vAZRf7Q3o56kqdovh9b3WG/record
+                record: /api/v1/public/trustee/record
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -34515,7 +34730,7 @@ paths:
                     place: 3
                 name: 街道办事处
                 place: 1
-                record: /api/v1/public/polls/vAZRf7Q3o56kqdovh9b3WG/record
+                record: /api/v1/public/trustee/record
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -38506,7 +38721,9 @@ components:
           description: The trustee's number, starting at 1.
         record:
           type: string
-          description: The path of the record, which the trustee has to check first.
+          description: |-
+            The path of the full record, which the trustee has to check first. Send the link's secret
+            as `Yepiao-Secret`.
     CountShown:
       type: object
       description: The progress of a count, including each trustee's status.
@@ -51304,7 +51521,7 @@ components:
             $ref: "#/components/schemas/Words"
           description: The figures of each item that is in force. Empty if nobody was added.
         silent:
-          $ref: "#/components/schemas/Counted"
+          $ref: "#/components/schemas/SilentOwners"
           description: The owners who were added. Each has a recorded delivery and returned no ballot.
     ReviewMade:
       type: object
@@ -52807,6 +53024,21 @@ components:
           type: string
           description: The output of `yepiao trustee sign`, byte for byte.
       additionalProperties: false
+    SilentOwners:
+      type: object
+      description: The owners who are added to the majority.
+      required:
+      - people
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: Their area in 0.01 m². Only the full edition has it.
+          minimum: 0
+        people:
+          type: integer
+          format: int64
+          minimum: 0
     SlipDeliveryState:
       type: string
       enum:

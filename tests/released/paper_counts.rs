@@ -91,6 +91,9 @@ pub(crate) fn a_proposed_recount_can_be_confirmed_and_held(stored: &Stored) {
     let service = opened_with(stored, LIKE_A_LAPTOP);
     let poll = Poll::new(&service, stored.folder());
 
+    // The release logged the miscount, but its record did not carry it.
+    assert_eq!(poll.verify_record()["disclosure"]["facts"]["miscount"], true);
+
     hold_proposed_recount(&service, &poll);
     poll.assert_public_edition("full");
 }

@@ -186,6 +186,14 @@ fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {
     let report = program(&["verify", record.to_str().unwrap()]).ok();
     assert!(report.contains("3 by a signature on the ballot"), "{report}");
     assert_suits_signed_ballots(&report);
+
+    let public = |route: &str| server.get(&team.open.path(route));
+    assert!(public("record").bytes == team.open.download_full_record());
+    assert_eq!(["area.bel", "opening/area.json"].map(|route| public(route).status), [200; 2]);
+    assert_eq!(
+        public("certificate.jws?exact=true").text,
+        chair.get(&team.path("certificate.jws")).text
+    );
 }
 
 fn five_tellers_can_sign_the_tally_sheet_for_secret_ballots_too(server: &Server) {

@@ -2,14 +2,12 @@
 
 use std::io::Cursor;
 
-use diesel::connection::SimpleConnection as _;
 use yepiao::election::record::{Record, RecordWriter, audit, files, write_public_record};
 
 use super::{count_phone_votes, publish_miscount};
 use crate::builders::rulings::{order, ruling};
 use crate::builders::verify_record;
 use crate::prelude::*;
-use crate::support::sqlite::connect_sqlite;
 
 type Download = Record<Cursor<Vec<u8>>>;
 
@@ -84,26 +82,6 @@ fn a_supplement_cannot_be_altered_or_moved_to_a_later_result(server: &Server) {
     open.rule([&desk.tellers[0], &open.sign_in_operator()], &order(0));
     assert!(!is_valid_with_supplement(&download(open), &supplement));
     assert_record_agrees(open);
-}
-
-#[test]
-fn the_upgrade_adds_a_supplement_to_a_record_that_hid_a_dispute() {
-    let server = Server::on_sqlite();
-    let (desk, _) = publish_miscount(&server);
-    let open = &desk.open;
-    open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
-    open.corrected_result();
-
-    let mut database = connect_sqlite(server.database().strip_prefix("sqlite:").unwrap());
-    database
-        .batch_execute("UPDATE results SET supplement_size = NULL, corrected_record = NULL")
-        .unwrap();
-    assert_eq!(verify_record(open)["facts"]["miscount"], false);
-
-    let migration = include_str!("../../../../migrations/0101-supplements-and-repeats.sql");
-    let update = migration.split(';').find(|statement| statement.contains("UPDATE results"));
-    database.batch_execute(update.unwrap()).unwrap();
-    assert_eq!(verify_record(open)["facts"]["miscount"], true);
 }
 
 stories!(
