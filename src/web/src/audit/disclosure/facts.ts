@@ -125,7 +125,8 @@ function readOptionalList<T>(reader: Reader | undefined, readItem: (item: Reader
 
 function readKnownAddendum(reader: Reader): Addendum {
   const addendum = readAddendum(reader);
-  return addendum.kind === 'unknown' ? reader.refuse('an addendum of a known kind') : addendum;
+  const isKnown = addendum.kind !== 'unknown' || reader.fields(['kind']).kind.text() === 'unknown';
+  return isKnown ? addendum : reader.refuse('an addendum of a known kind');
 }
 
 /** Reads the facts as version 4 states them: one object, with every field. */

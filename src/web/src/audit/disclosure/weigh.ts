@@ -97,11 +97,25 @@ function listEffects(
   }));
 }
 
+/** Finds the candidate who is next in line for a seat, which head counts alone may not show. */
+function findNextInLine(item: ItemResult | undefined): number | undefined {
+  if (item?.type !== 'committee') return undefined;
+
+  const { ties, alternates } = item.readings.byRule;
+  return ties.find(({ seats }) => seats > 0)?.candidates[0] ?? alternates[0];
+}
+
+function weighInHeadCounts(result: CurrentResult, facts: Facts, attested: Attested): ItemDisclosure[] {
+  const effects = listEffects(attested, facts, result.participation);
+  return weighItems(result, facts).map(({ margin, ...item }, position) => {
+    const rival = margin.rival === undefined ? undefined : (findNextInLine(result.items[position]) ?? margin.rival);
+    return { ...item, ...effects[position], margin: { ...margin, rival } };
+  });
+}
+
 /** Pass `attested` if the result and the facts have only head counts. */
 export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolean, attested?: Attested): Disclosure {
-  const effects = attested ? listEffects(attested, facts, result.participation) : [];
-  const items = weighItems(result, facts).map((item, position) => ({ ...item, ...effects[position] }));
-
+  const items = attested ? weighInHeadCounts(result, facts, attested) : weighItems(result, facts);
   const weighed = { isStated, edition: attested ? 'public' : 'full', facts, items } as const;
   return { ...weighed, lines: describeDisclosure(weighed, result) };
 }

@@ -118,6 +118,8 @@ export class Work {
   /** The digests of the files that a public record leaves out. */
   withheld: ReadonlyMap<string, DigestText> = new Map();
   documents = new ExactDocuments();
+  /** The indices of the log's `facts` entries. */
+  readonly factsEntries: number[] = [];
   /** The rulings, with their exact documents if the record has them. */
   rulings: readonly Ruling[] = [];
   /** The rulings as `rulings.jsonl` has them. */
@@ -232,7 +234,7 @@ function checkFiles(work: Work, stage: RecordStage, isCounted: boolean): void {
   check(CERTIFICATE, isStageAtLeast(stage, 'counted'));
   check(SUPPLEMENT, work.hasEditions && stage === 'counted');
   check(APPROVALS, work.hasEditions);
-  check(DOCUMENTS, work.hasEditions && isCounted);
+  check(DOCUMENTS, work.hasEditions && (isCounted || work.factsEntries.length > 0));
   for (const name of work.container.names) if (!work.hasEditions && exactStrongOwner(name) !== undefined) check(name, false);
 }
 

@@ -48,11 +48,13 @@ export function discloseRecord(report: RecordReport, later?: Facts): Disclosure 
   if (!isRecordValid(report)) return undefined;
 
   const newer = later && later.corrections >= report.rulings.length ? later : undefined;
-  const attested = report.supplement?.attested;
+  if (!report.hasEditions) return weigh(report, newer);
+
+  // A full record proves what its facts mean, so it need not take the supplement's word.
+  const exact = report.edition === 'full' ? weigh(report, undefined) : undefined;
+  const attested = exact ? { facts: withUnitAreas(exact.facts), effects: exact.items } : report.supplement?.attested;
   const inHeadCounts = attested && weigh(report, newer, attested);
-  if (!inHeadCounts) return report.hasEditions ? undefined : weigh(report, newer);
 
   // Later entries have only head counts, so even a full record cannot weigh them.
-  const exact = report.edition === 'full' && !newer ? weigh(report, undefined) : undefined;
-  return exact ? { ...exact, inHeadCounts } : inHeadCounts;
+  return exact && inHeadCounts && !newer ? { ...exact, inHeadCounts } : inHeadCounts;
 }

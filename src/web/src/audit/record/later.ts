@@ -12,6 +12,7 @@ import { attempt } from '../faults.ts';
 import { readInHeadCounts } from '../head-counts.ts';
 import { said, type Said } from '../said.ts';
 import { followsEnd, readWholeLeaf } from './log.ts';
+import { findFormatFault } from './logged-facts.ts';
 import type { RecordReport } from './report.ts';
 
 /** A log that went on after its record was made. */
@@ -55,6 +56,8 @@ export function grown({ leafHashes, end, supplement, hasEditions }: RecordReport
         ? followsEnd(now, leaf)
         : said(`它自称是第 ${leaf.index} 条`, `the entry claims to have index ${leaf.index}`);
     if ('zh' in next) return said(`第 ${index} 条：${next.zh}`, `entry ${index}: ${next.en}`);
+    const misplaced = findFormatFault(leaf, hasEditions);
+    if (misplaced) return misplaced;
     const stated = attempt(() => {
       if (!hasEditions) return updateFacts(facts, leaf);
       return leaf.type === 'facts' ? readInHeadCounts(leaf.facts, readStatement) : facts;

@@ -1,7 +1,8 @@
 /** Collects the facts that a record's log states, in the way that its format allows. */
 import type { Leaf } from '../../crypto/log/leaf.ts';
-import { bilingual } from '../../i18n/text.ts';
-import { hasFactsInReason, updateFacts, type Facts } from '../disclosure/facts.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import { hasFactsInReason, includeFacts, NO_FACTS, updateFacts, type Facts } from '../disclosure/facts.ts';
+import { carryOver } from '../disclosure/revision.ts';
 import { attempt } from '../faults.ts';
 import { at } from '../said.ts';
 import type { Work } from './audit.ts';
@@ -10,14 +11,26 @@ import { LOG, TURNOUT } from './files.ts';
 import type { History } from './log.ts';
 import type { Opening } from './opening.ts';
 
+/** Each entry costs a signature check on a large document. */
+const MAX_ENTRIES = 10_000;
+
 const OTHER_FORMAT = bilingual('这种格式的档案不能有这一条', 'not allowed in a record of this format');
-const NO_FACTS = bilingual('计票单以前没有记下结果需要说明的情况', 'no facts are stated before the paper tally sheet');
+const UNSIGNED = bilingual('计票单以前没有记下结果需要说明的情况', 'no facts are stated before the paper tally sheet');
+
+const refuse = ({ index }: Leaf): Bilingual => at(`第 ${index} 条`, `entry ${index}`, OTHER_FORMAT);
+
+/** Says why a leaf does not belong in a record's log, if it states facts as another format does. */
+export const findFormatFault = (leaf: Leaf, hasEditions: boolean): Bilingual | undefined =>
+  (hasEditions ? hasFactsInReason(leaf) : leaf.type === 'facts') ? refuse(leaf) : undefined;
+
+/** The trustees sign only the entries up to the sheet, so a later one must not clear their facts. */
+const succeed = (earlier: Facts | undefined, later: Facts): Facts =>
+  earlier ? includeFacts(carryOver(later, earlier), { ...NO_FACTS, periods: earlier.periods }) : later;
 
 export class LoggedFacts {
   latest: Facts | undefined;
   private readonly work: Work;
   private readonly keys: Opening['keys'];
-  private firstIndex = Infinity;
 
   constructor(work: Work, { keys }: Opening) {
     this.work = work;
@@ -28,8 +41,10 @@ export class LoggedFacts {
     const { work } = this;
     const { index } = leaf;
 
-    if (work.hasEditions ? hasFactsInReason(leaf) : leaf.type === 'facts') {
-      work.fail('log', LOG, at(`第 ${index} 条`, `entry ${index}`, OTHER_FORMAT));
+    const isTooMany = leaf.type === 'facts' && work.factsEntries.length >= MAX_ENTRIES;
+    const refusal = isTooMany ? refuse(leaf) : findFormatFault(leaf, work.hasEditions);
+    if (refusal) {
+      work.fail('log', LOG, refusal);
     } else if (leaf.type === 'facts') {
       this.readEntry(leaf);
     } else {
@@ -41,12 +56,13 @@ export class LoggedFacts {
 
   /** The trustees sign the log only up to the tally sheet. */
   checkAreSigned({ sheet }: History): void {
-    if (this.work.hasEditions && sheet && this.firstIndex >= sheet.size) this.work.fail('log', LOG, NO_FACTS);
+    const { hasEditions, factsEntries } = this.work;
+    if (hasEditions && sheet && (factsEntries[0] ?? Infinity) >= sheet.size) this.work.fail('log', LOG, UNSIGNED);
   }
 
   private readEntry({ index, facts, exact, turnout }: Extract<Leaf, { type: 'facts' }>): void {
     const { work } = this;
-    this.firstIndex = Math.min(this.firstIndex, index);
+    work.factsEntries.push(index);
 
     if ((work.digests.get(TURNOUT) ?? turnout) !== turnout) {
       work.fail(
@@ -58,6 +74,6 @@ export class LoggedFacts {
 
     const { value, fault } = attempt(() => resolveFacts(work, this.keys, facts, exact));
     if (fault) work.fail('log', LOG, fault);
-    this.latest = value ?? this.latest;
+    else this.latest = succeed(this.latest, value);
   }
 }
