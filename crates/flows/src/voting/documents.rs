@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use serde_json::Value;
 use yepiao_assembly::course::Phase;
-use yepiao_assembly::filing::{PLEDGES_FOLDER, ResultPart, list_papers};
+use yepiao_assembly::filing::{PLEDGES_FOLDER, ResultPart, SUMMARY_FOLDER, list_papers};
 use yepiao_store::accounts::{account, audit as audit_rows};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::duty;
@@ -18,7 +18,7 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::filing::Revisions;
 use crate::voting::paper::hand_out_lists;
 use crate::voting::polls::{LockedPoll, Poll};
-use crate::voting::{chronology, filing, mandates, paper};
+use crate::voting::{chronology, exact_figures, filing, mandates, paper};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The folder for photos taken when the ballot boxes are opened.
@@ -96,6 +96,10 @@ pub fn check_access(
             || operation == Operation::Remove && poll.phase() > Phase::Closed
     } else {
         require_permission(Permission::SeeFiling, Permission::Prepare)?;
+        if folder == SUMMARY_FOLDER {
+            exact_figures::check_may_see_totals(ctx, access, poll)?;
+        }
+
         let is_standard =
             list_papers(&poll.items, poll.rules.rules()).iter().any(|paper| paper.key == folder);
         if !is_standard

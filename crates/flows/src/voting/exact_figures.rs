@@ -1,12 +1,13 @@
 //! Controls which staff see the exact areas of a secret ballot, which can reveal a home's choice.
 
+use yepiao_election::record::Edition;
 use yepiao_store::TimeDelta;
 use yepiao_store::accounts::audit as audit_rows;
 use yepiao_store::voting::objection::Objection;
 
 use crate::accounts::audit::{self, Action};
 use crate::voting::polls::Poll;
-use crate::voting::{paper, rulings};
+use crate::voting::{counting, paper, rulings};
 use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 /// How long one audit entry covers a person's further looks at a result. The console reloads the
@@ -32,6 +33,21 @@ pub fn log_look(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) ->
         return Ok(());
     }
     audit::record_in_community(ctx, access, Action::LookedAtExactResult, &poll.row.id, &[])
+}
+
+/// Refuses a document with the exact figures, unless they are public or the caller may see them.
+pub fn check_may_see_totals(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<()> {
+    if access.has_permission(Permission::SeeExactFigures)
+        || counting::public_edition(ctx, poll)? == Edition::Full
+    {
+        Ok(())
+    } else {
+        Err(Refusal::Forbidden.into())
+    }
 }
 
 /// Whether a caller with [`Permission::SeePapers`] may also see the paper totals, the tally sheet

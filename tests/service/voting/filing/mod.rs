@@ -3,6 +3,7 @@
 mod afterwards;
 mod box_photos;
 mod bundle;
+mod editions;
 mod mandates;
 mod sealed_boxes;
 

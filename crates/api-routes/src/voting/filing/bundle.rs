@@ -20,6 +20,7 @@ use yepiao_api::state::transaction;
 use yepiao_api::{Access, Answer, PathParams, PollPath, Result, Router, StaffCall, add_routes};
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::record::Edition;
 use yepiao_election::rules::Calendar;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files::{self, Kind, Owner};
@@ -28,7 +29,7 @@ use yepiao_flows::voting::notices::Audience;
 use yepiao_flows::voting::opening::deliveries::Filter;
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::{
-    annexes, counting, documents, filing, mandates, notices, paper, shares,
+    annexes, counting, documents, exact_figures, filing, mandates, notices, paper, shares,
 };
 use yepiao_flows::{Context, Error, InternalError, Permission, write_error};
 use yepiao_store::{TimeDelta, Timestamp};
@@ -45,8 +46,9 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Download all documents for the filing office as `filing.zip`.
 ///
-/// The preparatory group and supervisors may do this after the count. Downloads are logged, as the
-/// file has personal data.
+/// The chair and supervisors may do this after the count. Members may only if the exact areas are
+/// public, because the bundle has those and `full-record.zip`. Downloads are logged, as it also has
+/// personal data.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/filing/bundle",
@@ -63,6 +65,8 @@ async fn download_bundle(call: StaffCall, path: PathParams<PollPath>) -> Answer 
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
         counting::certified_result(ctx, &path.poll)?;
+        exact_figures::check_may_see_totals(ctx, access, &poll)?;
+        let edition = counting::public_edition(ctx, &poll)?;
 
         audit::record_in_community(ctx, access, Action::FilingExported, &path.poll, &[])?;
         let deliveries = register::read(
@@ -71,9 +75,9 @@ async fn download_bundle(call: StaffCall, path: PathParams<PollPath>) -> Answer 
             &poll,
             Filter { building: None, stair: None, waiting: false },
         )?;
-        Ok((access.clone(), poll, deliveries))
+        Ok((access.clone(), poll, edition, deliveries))
     });
-    let (access, poll, deliveries) = pending.await?;
+    let (access, poll, edition, deliveries) = pending.await?;
 
     let service = call.shared_service();
     let bundle_file = call.run_computation(move || -> Result<CachedFile> {
@@ -87,6 +91,9 @@ async fn download_bundle(call: StaffCall, path: PathParams<PollPath>) -> Answer 
             bundle.append_pdf_list(&source).map(|()| bundle)
         })?;
         bundle.add_file("record.zip", record.file(FileKind::Record))?;
+        if edition == Edition::Public {
+            bundle.add_file("full-record.zip", record.file(FileKind::FullRecord))?;
+        }
         Ok(bundle.finish()?)
     });
     let file = bundle_file.await?.map_err(|failure| call.problem(failure))?;
@@ -205,7 +212,7 @@ fn build_bundle(
 
     bundle.add(
         "certificate.jws",
-        counting::certified_result(ctx, &poll.row.id)?.certificate.as_bytes(),
+        counting::certified_result(ctx, &poll.row.id)?.public_certificate.as_bytes(),
     )?;
     Ok(bundle)
 }

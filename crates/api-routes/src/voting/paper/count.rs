@@ -17,12 +17,13 @@ use yepiao_api::{
     Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
+use yepiao_election::record::Edition;
 use yepiao_election::weight::Weight;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::paper::{CountMethod, CountStep, counters, drafts};
 use yepiao_flows::voting::polls::Poll;
-use yepiao_flows::voting::{exact_figures, paper, polls};
+use yepiao_flows::voting::{counting, exact_figures, paper, polls};
 use yepiao_flows::{CommunityAccess, Context, Permission};
 use yepiao_store::Timestamp;
 
@@ -561,6 +562,10 @@ fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
         let totals = paper::totals(ctx, &poll)?;
         let tellers = poll.find_required_tellers();
         let frame = Frame::for_poll(ctx, &service, &poll)?;
+        let frame = match counting::public_edition(ctx, &poll)? {
+            Edition::Public => frame.not_for_posting(),
+            Edition::Full => frame,
+        };
         Ok(reply::page(&html(&frame, &totals, tellers)))
     })
 }

@@ -17,7 +17,7 @@ use yepiao_assembly::notice::Kind;
 use yepiao_assembly::relay::Enterer;
 use yepiao_flows::voting::polls::Meeting;
 use yepiao_flows::voting::review::ReviewOptions;
-use yepiao_flows::voting::{disclosure, notices, polls, review};
+use yepiao_flows::voting::{counting, disclosure, notices, polls, review};
 use yepiao_flows::{Error, Permission};
 use yepiao_store::ids::RollId;
 
@@ -173,7 +173,10 @@ fn preview_step(
         let plan =
             polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();
         let disclosure = match kind {
-            Kind::Result => Some(disclosure::load(ctx, &poll)?.into()),
+            Kind::Result => {
+                let edition = counting::public_edition(ctx, &poll)?;
+                Some(disclosure::load_edition(ctx, &poll, edition)?.into())
+            }
             _ => None,
         };
         let relayed_by = notice.find_mark(ctx)?;

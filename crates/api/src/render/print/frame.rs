@@ -25,13 +25,16 @@ pub(super) const STYLE: &str = include_str!("styles/frame.css");
 /// Maximum length, in characters, of an issuer's name that is printed in the large font.
 const LARGE_FONT_MAX_ISSUER_LEN: usize = 17;
 
+/// The label of a sheet whose exact areas could reveal choices.
+pub(super) const NOT_FOR_POSTING: &str = "【不得张贴】";
+
 /// The top of the frame. Ballots and slips have only this part of it, because they are cut and
 /// folded.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Letterhead {
     /// The issuing body, including the "entered on behalf" note (代录) if there is one.
     pub(super) issuer: String,
-    /// The label that marks a demo or rehearsal sheet. Empty on a real sheet.
+    /// The label that marks a sheet as a demo, a rehearsal or not for posting. Usually empty.
     pub(super) trial_mark: String,
 }
 
@@ -174,6 +177,12 @@ impl Frame {
     /// Removes the space for the seal, for forms that other people fill in.
     pub(crate) fn without_seal(self) -> Self {
         Self { closing: Closing::Form, ..self }
+    }
+
+    /// Marks a sheet that has exact areas, in its letterhead and in the margin of every page.
+    pub fn not_for_posting(mut self) -> Self {
+        self.letterhead.trial_mark.push_str(NOT_FOR_POSTING);
+        self
     }
 
     /// Adds the QR code, unless nobody could open its link.

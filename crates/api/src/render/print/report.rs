@@ -7,7 +7,7 @@ use yepiao_election::language::Language;
 use yepiao_election::rules::Calendar;
 use yepiao_election::weight::SquareMetres;
 
-use crate::render::print::frame::{Frame, Sheet};
+use crate::render::print::frame::{Frame, NOT_FOR_POSTING, Sheet};
 use crate::render::print::{Document, PAGE_NUMBER_STYLE};
 use crate::render::workbook::{Cell, build_table_xlsx};
 
@@ -50,13 +50,22 @@ pub struct Report {
     signers: Vec<String>,
     /// Whether this is a blank form, which nobody stamps.
     is_form: bool,
+    /// Whether it has exact areas that the public does not get.
+    is_restricted: bool,
     /// The table for the `.xlsx` version, if the report has one.
     spreadsheet: Option<Table>,
 }
 
 impl Report {
     pub const fn new(title: &'static str) -> Self {
-        Self { title, blocks: Vec::new(), signers: Vec::new(), is_form: false, spreadsheet: None }
+        Self {
+            title,
+            blocks: Vec::new(),
+            signers: Vec::new(),
+            is_form: false,
+            is_restricted: false,
+            spreadsheet: None,
+        }
     }
 
     /// A blank form that others fill in.
@@ -102,6 +111,11 @@ impl Report {
         self.spreadsheet = Some((headings, rows));
     }
 
+    /// Marks the printout and the spreadsheet as not for posting.
+    pub const fn restrict(&mut self) {
+        self.is_restricted = true;
+    }
+
     /// Adds a signature line for each signer.
     pub fn with_signatures(mut self, signers: &[&str]) -> Self {
         self.signers = signers.iter().copied().map(str::to_owned).collect();
@@ -111,6 +125,7 @@ impl Report {
     /// Renders the report for printing.
     pub fn to_document(&self, frame: &Frame) -> Document {
         let frame = if self.is_form { frame.clone().without_seal() } else { frame.clone() };
+        let frame = if self.is_restricted { frame.not_for_posting() } else { frame };
         let render_sheet = |index: usize, blocks: &[Block]| {
             let body = html! { @for block in blocks { (render_block(block, &frame.calendar)) } };
             let signers = if index == 0 { self.signers.as_slice() } else { &[] };
@@ -130,9 +145,10 @@ impl Report {
     }
 
     pub fn into_workbook(self, calendar: &Calendar) -> Option<Result<Vec<u8>, XlsxError>> {
+        let mark = if self.is_restricted { NOT_FOR_POSTING } else { "" };
         self.spreadsheet.map(|(headings, rows)| {
             build_table_xlsx(
-                self.title,
+                &format!("{}{mark}", self.title),
                 headings,
                 rows,
                 Language::Chinese,

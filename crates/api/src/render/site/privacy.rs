@@ -36,8 +36,8 @@ const SUMMARY: [Text; 5] = [
     ],
     ["您的手机号和证件号码不公开。", "Your phone number and ID number are not published."],
     [
-        "电子选票先在您的手机上加密，再送出。计票只公布合计；但从按面积的合计，可能推算出个别住户的选择。",
-        "An electronic ballot is encrypted on your phone before it is sent. Only totals are published, but totals by area can show what a single home chose.",
+        "电子选票先在您的手机上加密，再送出。不公布单张选票。负责计票和监督的人能看到精确的面积合计，可能推算出个别住户的选择。",
+        "An electronic ballot is encrypted on your phone before it is sent. Individual ballots are not published. Those who count and supervise see exact area totals, which can reveal a household's choice.",
     ],
     [
         "会议公告写明记名投票的，选票上有您的房号和签名，计票人会看到您的选择；有的地方还规定张贴每户的选择。",

@@ -26,7 +26,7 @@ mod unsigned;
 pub use follow::follow_changes;
 pub(crate) use follow::{log_now, watch};
 pub(crate) use omissions::find_upheld_omissions;
-pub use printed::{PrintedDisclosure, load_printed};
+pub use printed::{PrintedDisclosure, explain_withheld_areas, load_printed};
 pub(crate) use scales::Scales;
 use yepiao_election::certificate::Decision;
 use yepiao_election::disclosure::{Disclosure, Facts};

@@ -1,6 +1,7 @@
 //! The disclosure as it appears on notices, posters and filed sheets.
 
 use yepiao_election::disclosure::{Level, Line};
+use yepiao_election::record::Edition;
 
 use super::second_tally;
 use crate::voting::polls::Poll;
@@ -47,15 +48,28 @@ impl PrintedDisclosure {
     }
 }
 
-pub fn load_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<PrintedDisclosure> {
+/// Tells owners why the public edition has no exact areas, and whom to ask about them.
+pub fn explain_withheld_areas(poll: &Poll) -> String {
+    let checkers = if poll.is_paper_only() { "街道" } else { "街道或钥匙保管人" };
+    format!("为防止推算出各户的选择，不公布各选项的精确面积。有疑问的，可以请{checkers}核对。")
+}
+
+pub fn load_printed(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    edition: Edition,
+) -> Result<PrintedDisclosure> {
     let mut printed = PrintedDisclosure {
         is_partial: poll.omits_platform_votes(),
         ..PrintedDisclosure::default()
     };
-    for line in super::load(ctx, poll)?.lines {
+    for line in super::load_edition(ctx, poll, edition)?.lines {
         printed.add(line);
     }
-    if let Some(tally) = second_tally::load(ctx, poll, yepiao_election::record::Edition::Full)? {
+    if edition == Edition::Public {
+        printed.figures.push(explain_withheld_areas(poll));
+    }
+    if let Some(tally) = second_tally::load(ctx, poll, edition)? {
         printed.second_tally = tally.into_printed();
     }
     Ok(printed)

@@ -1,8 +1,8 @@
-//! The numbers in the tables that are filed with the government. They are read from the signed
-//! certificate, never counted again.
+//! The numbers on posters, notices and filed tables. They are read from one edition of the signed
+//! certificate and never counted again, so a public printout has no exact area to leak.
 
 use serde::Deserialize;
-use yepiao_election::channels::turnout::Participation;
+use yepiao_election::record::Edition;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::voting::voter;
@@ -10,41 +10,64 @@ use yepiao_store::voting::voter;
 use crate::voting::casting::turnout::voted_credentials;
 use crate::voting::disclosure::{self, PrintedDisclosure};
 use crate::voting::polls::Poll;
-use crate::voting::polls::signed_result::ItemTotals;
+use crate::voting::polls::signed_result::{ItemTotals, SignedResult, Total};
 use crate::voting::{counting, opening};
 use crate::{Context, Result, inconsistent};
 
-/// The parts of a certificate that the filed tables need.
-#[derive(Deserialize)]
+/// The parts of a certificate that printouts need.
 pub struct CertifiedTotals {
-    pub participation: Participation,
+    pub edition: Edition,
+    pub participation: Turnout,
     pub items: Vec<ItemTotals>,
-    /// SHA-256 of the certificate.
-    #[serde(skip)]
+    /// The result code.
     pub certificate: String,
-    /// SHA-256 of the record.
-    #[serde(skip)]
+    /// SHA-256 of the record that the public gets.
     pub record: String,
-    #[serde(skip)]
     pub disclosure: PrintedDisclosure,
 }
 
-/// Reads the certificate of a counted poll.
-pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<CertifiedTotals> {
-    let certified = counting::certified_result(ctx, &poll.row.id)?;
-    let disclosure = disclosure::load_printed(ctx, poll)?;
+/// Who could vote, who did, and how.
+#[derive(Debug, Clone, Copy, Deserialize)]
+pub struct Turnout {
+    pub entitled: Weight,
+    pub took_part: Weight,
+    pub electronic: Total,
+    pub assisted: Total,
+    pub paper: Total,
+}
 
-    let mut items = certified.result.items;
+/// Reads the figures of a counted poll that anybody may see.
+pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<CertifiedTotals> {
+    let edition = counting::public_edition(ctx, poll)?;
+    read_edition(ctx, poll, edition)
+}
+
+/// Reads one edition of the figures. The full one needs the caller's permission.
+pub(crate) fn read_edition(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    edition: Edition,
+) -> Result<CertifiedTotals> {
+    let certified = counting::certified_result(ctx, &poll.row.id)?;
+    let disclosure = disclosure::load_printed(ctx, poll, edition)?;
+
+    let certificate = match edition {
+        Edition::Public => &certified.public_certificate,
+        Edition::Full => &certified.certificate,
+    };
+    let SignedResult { participation, mut items, .. } =
+        SignedResult::<Turnout>::parse_any(certificate)?;
     if disclosure.has_warning() {
         items.iter_mut().for_each(ItemTotals::qualify_turnout);
     }
 
     Ok(CertifiedTotals {
+        edition,
+        participation,
+        items,
         certificate: certified.digest.to_string(),
         record: certified.record,
         disclosure,
-        participation: certified.result.participation,
-        items,
     })
 }
 
@@ -63,7 +86,7 @@ pub struct VoterTableRow {
 pub fn list_voters(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    certified: &Participation,
+    certified: &Turnout,
 ) -> Result<Vec<VoterTableRow>> {
     let id = &poll.row.id;
     let voted = voted_credentials(ctx, id)?;

@@ -8,7 +8,6 @@ use std::collections::{BTreeSet, HashMap};
 
 use yepiao_assembly::filing::{MEMBERS_FOLDER, ResultPart};
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
-use yepiao_election::weight::Weight;
 use yepiao_store::Timestamp;
 use yepiao_store::base::file::File;
 use yepiao_store::voting::tie_lot;
@@ -18,14 +17,14 @@ use crate::voting::chronology::{self, Position};
 use crate::voting::filing::{OfficeEvent, OfficeExchange};
 use crate::voting::memos::Memo;
 use crate::voting::polls::Poll;
-use crate::voting::polls::signed_result::{ItemKind, SignedResult, parse_payload};
+use crate::voting::polls::signed_result::{ItemKind, SignedResult, Total, parse_payload};
 use crate::voting::{counting, documents, rulings};
 use crate::{Context, Result};
 
 #[derive(PartialEq, Eq)]
 struct ItemFigures {
     kind: ItemKind,
-    totals: Vec<Weight>,
+    totals: Vec<Total>,
     /// The winners by the figures, even if the item is annulled.
     elected: BTreeSet<usize>,
     is_annulled: bool,

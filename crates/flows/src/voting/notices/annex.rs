@@ -5,9 +5,11 @@ use std::sync::Arc;
 
 use yepiao_assembly::notice::Kind;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::certificate::public::{PublicDecision, PublicItem, describe_ranking};
 use yepiao_election::language::Language;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
+use yepiao_election::record::Edition;
 use yepiao_election::strike::Strike;
 
 use crate::owners::masked_lists::MaskedList;
@@ -17,8 +19,8 @@ use crate::voting::notices::Notice;
 use crate::voting::polls::signed_result::{ItemTotals, Verdict};
 use crate::voting::polls::{self, Poll};
 use crate::voting::shares::{self, ShareTable};
-use crate::voting::{counting, disclosure, headline, ties};
-use crate::{Context, Error, Result};
+use crate::voting::{counting, disclosure, exact_figures, headline, ties};
+use crate::{CommunityAccess, Context, Error, Result};
 
 /// The reader for whom the attachments are loaded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -61,6 +63,8 @@ pub struct ResultFigures {
     pub alternates_by_lot: Vec<String>,
     /// The candidates who withdrew or were removed.
     pub strikes: Vec<Strike>,
+    /// Explains an order of candidates that the public head counts do not.
+    pub ranking_remark: Option<&'static str>,
     /// The reason for a warning, in a few Chinese words.
     pub headline_warning: Option<String>,
 }
@@ -100,8 +104,28 @@ impl ResultFigures {
     }
 }
 
+/// Reads the result as it may be posted.
 pub fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFigures> {
-    let mut figures = figures::read(ctx, poll)?;
+    let figures = figures::read(ctx, poll)?;
+    complete_result(ctx, poll, figures)
+}
+
+/// Reads the result with its exact areas, if the caller may see them.
+pub fn read_exact_result(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<ResultFigures> {
+    exact_figures::check_may_see_totals(ctx, access, poll)?;
+    let figures = figures::read_edition(ctx, poll, Edition::Full)?;
+    complete_result(ctx, poll, figures)
+}
+
+fn complete_result(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    mut figures: CertifiedTotals,
+) -> Result<ResultFigures> {
     let (ties, _) = ties::read_tie_break(ctx, &poll.row.id)?.unwrap_or_default();
     let elected_by_lot = ties.iter().flat_map(|tie| tie.seats.clone()).collect();
     figures.disclosure.warnings.extend(super::result_changes::describe(ctx, poll)?);
@@ -112,12 +136,31 @@ pub fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFigures> 
         None
     };
 
+    let strikes = counting::list_effective_strikes(ctx, poll)?;
+    let ranking_remark = counting::load_public_decision(ctx, poll)?
+        .and_then(|decision| explain_ranking(&decision, poll, &strikes));
+
     Ok(ResultFigures {
         figures,
         elected_by_lot,
         alternates_by_lot: ties.into_iter().flat_map(|tie| tie.alternates).collect(),
-        strikes: counting::list_effective_strikes(ctx, poll)?,
+        strikes,
+        ranking_remark,
         headline_warning,
+    })
+}
+
+fn explain_ranking(
+    decision: &PublicDecision,
+    poll: &Poll,
+    strikes: &[Strike],
+) -> Option<&'static str> {
+    let struck: Vec<usize> = strikes.iter().map(|strike| strike.candidate).collect();
+    decision.items.iter().find_map(|item| {
+        let PublicItem::Committee(election) = item else { return None };
+        let ranking = poll.rules.rules().ranking.value;
+        describe_ranking(&election.options, &election.readings.by_rule, ranking, &struck)
+            .map(|[zh, _]| zh)
     })
 }
 

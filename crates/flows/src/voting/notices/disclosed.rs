@@ -148,7 +148,8 @@ fn write_lines(
 ) -> Result<Vec<String>> {
     // A quoted reason must not look like a placeholder, or the notice could never be frozen.
     let to_plain = |line: &String| clean_line(line).replace('【', "（").replace('】', "）");
-    let printed = disclosure::load_printed(ctx, poll)?;
+    let edition = counting::public_edition(ctx, poll)?;
+    let printed = disclosure::load_printed(ctx, poll, edition)?;
     let remarks = list_remarks(&printed);
 
     // A correction starts with its news, while a result notice continues its figures.

@@ -23,7 +23,7 @@ mod seats;
 mod staff_list;
 mod write;
 
-pub use annex::{Annex, Audience, ResultFigures, list_annexes, read_result};
+pub use annex::{Annex, Audience, ResultFigures, list_annexes, read_exact_result, read_result};
 pub(crate) use current::{CurrentNotice, find_current_notice, load_meeting_notices};
 pub(crate) use disclosed::find_notice_without_ruling;
 pub use disclosed::is_superseded;

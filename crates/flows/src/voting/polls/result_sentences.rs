@@ -3,9 +3,9 @@
 //! The sentences contain titles and names, so their words say nothing reliable about their purpose.
 //! Their order does, because the certificate's format fixes it.
 
-use yepiao_election::weight::{SquareMetres, Weight};
+use yepiao_election::weight::SquareMetres;
 
-use crate::voting::polls::signed_result::{ItemKind, ItemTotals, OptionVotes, Verdict};
+use crate::voting::polls::signed_result::{ItemKind, ItemTotals, OptionVotes, Total, Verdict};
 
 /// The number of fixed answers after a choice's options: "none of these" (都不同意) and "abstain" (弃权).
 const ANSWERS_AFTER_OFFERS: usize = 2;
@@ -110,7 +110,10 @@ impl ItemTotals {
 }
 
 fn describe_unseated(candidate: &OptionVotes) -> String {
-    let Weight { people, area } = candidate.votes.both;
-    let votes = format!("{people} 人、面积 {} ㎡同意，都过半数", SquareMetres(area));
+    let Total { people, area, .. } = candidate.votes.both;
+    let votes = area.map_or_else(
+        || format!("{people} 人同意，人数和面积都过半数"),
+        |area| format!("{people} 人、面积 {} ㎡同意，都过半数", SquareMetres(area)),
+    );
     format!("{}得到 {votes}，因为不足最低人数，不就任。", candidate.name)
 }

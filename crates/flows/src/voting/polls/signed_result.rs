@@ -1,4 +1,4 @@
-//! Parses the parts of a result certificate that the flows need.
+//! Parses the parts of a result certificate that the flows need, from either edition.
 
 use std::cmp::Reverse;
 
@@ -7,6 +7,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::area_bounds::AreaRange;
 pub use yepiao_election::certificate::Verdict;
 use yepiao_election::channels::turnout::Participation;
 use yepiao_election::outcome::Majority;
@@ -15,9 +16,10 @@ use yepiao_election::weight::Weight;
 
 use crate::{InternalError, Result, ResultExt as _};
 
+/// A certificate with the turnout `P`. The default accepts only the exact certificate.
 #[derive(Debug, Deserialize)]
-pub struct SignedResult {
-    pub participation: Participation,
+pub struct SignedResult<P = Participation> {
+    pub participation: P,
     /// The buildings and stairwells that voted. Empty if the whole community did.
     #[serde(default, rename = "extent")]
     scope: Vec<Part>,
@@ -31,8 +33,20 @@ pub struct SignedResult {
 }
 
 impl SignedResult {
-    /// Parses `certificate.jws` without checking its signature.
+    /// Parses the exact certificate without checking its signature.
     pub(crate) fn parse(certificate: &str) -> Result<Self> {
+        Self::parse_any(certificate)
+    }
+
+    /// The committee election. A poll has at most one.
+    pub(crate) fn into_election(self) -> Option<ItemTotals> {
+        self.items.into_iter().find(|item| item.kind == ItemKind::Committee)
+    }
+}
+
+impl<P: DeserializeOwned> SignedResult<P> {
+    /// Parses a certificate of any edition that fits `P`, without checking its signature.
+    pub(crate) fn parse_any(certificate: &str) -> Result<Self> {
         let mut result: Self = parse_payload(certificate)?;
         for (position, item) in result.items.iter_mut().enumerate() {
             item.has_scope = !result.scope.is_empty();
@@ -41,11 +55,6 @@ impl SignedResult {
             }
         }
         Ok(result)
-    }
-
-    /// The committee election. A poll has at most one.
-    pub(crate) fn into_election(self) -> Option<ItemTotals> {
-        self.items.into_iter().find(|item| item.kind == ItemKind::Committee)
     }
 }
 
@@ -94,6 +103,22 @@ impl ItemTotals {
         self.readings.by_rule.verdict == Verdict::Annulled
     }
 
+    /// The share of the turnout that an answer or a candidate needs.
+    pub fn required_majority(&self) -> Majority {
+        self.majority.unwrap_or(Majority::Ordinary)
+    }
+
+    /// Whether the area behind the answer or candidate at `position` has the required majority.
+    /// `None` unless its head count has, because the public certificate says no more.
+    pub fn has_area_majority(&self, position: usize) -> Option<bool> {
+        let outcome = &self.readings.by_rule;
+        let approval = outcome.approval.iter().chain(&outcome.approvals).nth(position)?;
+
+        let [votes, took_part] = [self.options.get(position)?.votes.both, outcome.took_part]
+            .map(|Total { people, .. }| Weight { people, area: people });
+        self.required_majority().approval(votes, took_part).carried.then_some(approval.carried)
+    }
+
     /// Returns the candidates with their positions: the winners, the alternates, and then the others
     /// by their votes.
     pub fn rank_candidates(&self) -> Vec<(usize, &OptionVotes)> {
@@ -108,6 +133,41 @@ impl ItemTotals {
     }
 }
 
+/// A number of voters, with as much of their area as the certificate's edition shows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+pub struct Total {
+    pub people: u64,
+    /// In 0.01 m². The public edition has it only for the whole turnout.
+    pub area: Option<u64>,
+    /// The areas that so many participants can own. Only the public edition has it.
+    pub area_range: Option<AreaRange>,
+}
+
+impl Total {
+    /// Returns `None` if the area is withheld.
+    fn to_weight(self) -> Option<Weight> {
+        self.area.map(|area| Weight { people: self.people, area })
+    }
+
+    /// Adds the head counts, and the areas if both are known. Returns `None` on overflow.
+    pub fn plus(self, other: Self) -> Option<Self> {
+        match self.to_weight().zip(other.to_weight()) {
+            Some((first, second)) => first.plus(second).map(Self::from),
+            None => Some(Self {
+                people: self.people.checked_add(other.people)?,
+                area: None,
+                area_range: None,
+            }),
+        }
+    }
+}
+
+impl From<Weight> for Total {
+    fn from(Weight { people, area }: Weight) -> Self {
+        Self { people, area: Some(area), area_range: None }
+    }
+}
+
 /// The sum of electronic and paper ballots. The filed tables never show the two separately.
 #[derive(Debug, Deserialize)]
 pub struct CombinedTotal<T> {
@@ -117,8 +177,8 @@ pub struct CombinedTotal<T> {
 /// An item's blank and invalid ballots.
 #[derive(Debug, Deserialize)]
 pub struct BallotCounts {
-    pub blank: Weight,
-    pub invalid: Weight,
+    pub blank: Total,
+    pub invalid: Total,
 }
 
 /// The votes for a candidate, for an answer of a choice, or for `favour`, `against` or `abstain`.
@@ -126,7 +186,7 @@ pub struct BallotCounts {
 pub struct OptionVotes {
     pub name: String,
     #[serde(flatten)]
-    pub votes: CombinedTotal<Weight>,
+    pub votes: CombinedTotal<Total>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -137,8 +197,13 @@ pub struct OutcomeVariants {
 /// The outcome of an item. Candidates are identified by their position in the published order.
 #[derive(Debug, Deserialize)]
 pub struct ItemOutcome {
-    pub took_part: Weight,
+    pub took_part: Total,
     pub verdict: Verdict,
+    /// How a proposal's votes in favour fared.
+    approval: Option<Approval>,
+    /// How each candidate or offer fared.
+    #[serde(default)]
+    approvals: Vec<Approval>,
     #[serde(default)]
     pub elected: Vec<usize>,
     #[serde(default)]
@@ -159,6 +224,8 @@ impl ItemOutcome {
         *self = Self {
             took_part: self.took_part,
             verdict: Verdict::Annulled,
+            approval: None,
+            approvals: Vec::new(),
             elected: Vec::new(),
             alternates: Vec::new(),
             ties: Vec::new(),
@@ -166,6 +233,11 @@ impl ItemOutcome {
             run_off: Vec::new(),
         };
     }
+}
+
+#[derive(Debug, Deserialize)]
+struct Approval {
+    carried: bool,
 }
 
 #[derive(Debug, Deserialize)]

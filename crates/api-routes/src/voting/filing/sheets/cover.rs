@@ -5,12 +5,13 @@ use yepiao_api::render::workbook::Cell;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::fund::list_costs;
 use yepiao_assembly::notice::draft::spoken;
+use yepiao_election::record::Edition;
 use yepiao_flows::upkeep::tasks;
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, figures};
 use yepiao_flows::voting::{counting, documents};
 use yepiao_flows::{Context, Error, OptionExt};
 
-use crate::voting::filing::sheets::result::{SECRECY_CAVEAT, format_weight};
+use crate::voting::filing::sheets::result::{describe_secrecy, format_total};
 use crate::voting::filing::sheets::{Report, SheetContext};
 
 /// Builds the filing checklist, which also shows the missing documents.
@@ -59,6 +60,11 @@ pub(super) fn build_checklist(
          record.zip：选举档案。certificate.jws：结果证书。SHA256SUMS：各文件的文件校验码。\n\
          备案包里有个人信息，只交受理单位，不要张贴或转发。",
     );
+    if counting::public_edition(ctx, poll)? == Edition::Public {
+        sheet.add_text(
+            "full-record.zip：完整档案。它和汇总表、计票单上有精确的面积，能推算出住户的选择，不得张贴，也不要交给业主。",
+        );
+    }
     if !list_costs(&poll.items, &poll.meaning).is_empty() {
         sheet.add_text("“分摊”：各户预计分摊表，另有一份 Excel。");
     }
@@ -108,9 +114,9 @@ pub(super) fn build_ballot_location_sheet(
     let is_partial = source.poll.omits_platform_votes();
     let voters =
         if is_partial { "用纸质选票参加表决的业主" } else { "参加表决的业主" };
-    sheet.add_text(format!("{voters}共 {}。", format_weight(participation.took_part)));
+    sheet.add_text(format!("{voters}共 {}。", format_total(participation.took_part)));
 
-    sheet.add_heading(format!("一、纸质选票：{}", format_weight(participation.paper)));
+    sheet.add_heading(format!("一、纸质选票：{}", format_total(participation.paper)));
     let originals = match source.poll.ballot() {
         BallotKind::Secret => "选票和签了名的信封是原件，可以当面重新清点。两名计票人",
         BallotKind::Signed => "业主签了名的记名选票是原件，可以当面重新清点。计票人",
@@ -124,7 +130,7 @@ pub(super) fn build_ballot_location_sheet(
         )
     });
 
-    let online = if is_partial { "没有计入".to_owned() } else { format_weight(electronic) };
+    let online = if is_partial { "没有计入".to_owned() } else { format_total(electronic) };
     sheet.add_heading(format!("二、网上的票：{online}"));
     if is_partial {
         sheet.add_text(
@@ -135,8 +141,9 @@ pub(super) fn build_ballot_location_sheet(
     } else {
         sheet.add_text(format!(
         "每一张都在备案包的 record.zip 里，这个文件就是票箱。票在业主的手机上加了密，好比封了口的信封。\
-         计票时不拆单张，先加在一起，再由保管人（{}）解开合计。所以没有“哪一户选了什么”的清单；哪一户参加了，见《表决明细表》。\n{SECRECY_CAVEAT}",
-        format_decrypting_trustees(ctx, source)?
+         计票时不拆单张，先加在一起，再由保管人（{}）解开合计。所以没有“哪一户选了什么”的清单；哪一户参加了，见《表决明细表》。\n{}",
+        format_decrypting_trustees(ctx, source)?,
+        describe_secrecy(figures.edition)
     ));
     }
 
@@ -145,11 +152,16 @@ pub(super) fn build_ballot_location_sheet(
     } else {
         "yepiao-verify.html（业票的离线核验页，可以向工作人员索取）".to_owned()
     };
+    // Only the full record proves the areas in the summary table.
+    let record = match figures.edition {
+        Edition::Public => "full-record.zip",
+        Edition::Full => "record.zip",
+    };
     sheet.add_heading("三、怎样自己重新计票");
     sheet.add_text(format!(
-        "1. 用浏览器打开 {verifier}，选 record.zip。文件不会上传。\n2. 页面逐张验票、重新加总；票被改动或合计不符，就会报错。\n\
+        "1. 用浏览器打开 {verifier}，选 {record}。文件不会上传。\n2. 页面逐张验票、重新加总；票被改动或合计不符，就会报错。\n\
          3. 把页面上的数字同《表决结果汇总表》对一遍。\n\
-         不想依靠本系统，可以请技术人员用别人编写的 belenios-tool 核验网上的票，做法见 record.zip 里的 README.zh.txt。"
+         不想依靠本系统，可以请技术人员用别人编写的 belenios-tool 核验网上的票，做法见 {record} 里的 README.zh.txt。"
     ));
 
     sheet.add_heading("四、这个文件不能证明什么");

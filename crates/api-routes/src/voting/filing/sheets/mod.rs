@@ -156,8 +156,9 @@ struct SheetPath {
 /// Get a sheet as a printable page.
 ///
 /// Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary`
-/// (汇总表). Only the preparatory group and supervisors can get the others. `details` (明细表) and
-/// `members` (当选名单) have personal data, so the audit log records each access.
+/// (汇总表). Only the preparatory group and supervisors can get the others. `summary` has the exact
+/// areas, so unless they are public, only the chair, supervisors and auditors can get it. `details`
+/// (明细表) and `members` (当选名单) have personal data, so the audit log records each access.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}",

@@ -9,14 +9,13 @@ use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::disclosure::Returned;
 use yepiao_election::language::Text;
 use yepiao_election::paper::Serials;
-use yepiao_election::record::Edition;
 use yepiao_election::weight::exact_sum;
 use yepiao_flows::voting::filing::counts::{self, CountEvent};
 use yepiao_flows::voting::filing::remarks::list_remarks;
 use yepiao_flows::voting::filing::{self, figures};
 use yepiao_flows::voting::mandates::{self, Mandate, Terms};
 use yepiao_flows::voting::paper::boxes::{self, BoxOpening};
-use yepiao_flows::voting::{notices, objections, paper, periods, polls, ties};
+use yepiao_flows::voting::{counting, notices, objections, paper, periods, polls, ties};
 use yepiao_flows::{Context, Error};
 use yepiao_store::Timestamp;
 use yepiao_store::voting::mandate::MandateKind;
@@ -24,7 +23,7 @@ use yepiao_store::voting::poll_step::StepAction;
 
 use crate::list::{ListRow as _, label_cell};
 use crate::voting::filing::sheets::cover::format_decrypting_trustees;
-use crate::voting::filing::sheets::result::format_weight;
+use crate::voting::filing::sheets::result::format_total;
 use crate::voting::filing::sheets::{Report, SheetContext};
 
 const DISPLAY_PERIODS: [LegalPeriod; 4] =
@@ -153,15 +152,15 @@ pub(super) fn build_minutes_report(
         ("网上经帮扶投票", turnout.assisted),
         ("纸质选票", turnout.paper),
     ];
-    let used_channels = channels.into_iter().filter(|(_, weight)| weight.people > 0);
+    let used_channels = channels.into_iter().filter(|(_, total)| total.people > 0);
     let channels_text: String = used_channels
-        .map(|(name, weight)| format!("\n其中{name} {}。", format_weight(weight)))
+        .map(|(name, total)| format!("\n其中{name} {}。", format_total(total)))
         .collect();
     report.add_text(format!(
         "{} {}；参加 {}。{channels_text}",
         source.entitled_label(),
-        format_weight(turnout.entitled),
-        format_weight(turnout.took_part)
+        format_total(turnout.entitled),
+        format_total(turnout.took_part)
     ));
 
     let mandates = mandates::list(ctx, source.access, poll, "", i64::MAX)?;
@@ -256,6 +255,7 @@ fn add_paper_count(
             ));
     }
 
+    let edition = counting::public_edition(ctx, source.poll)?;
     let words @ Returned { noun, measure, .. } = source.poll.ballot().returned();
     for balance in paper::balance::list(ctx, source.poll)? {
         let Some(statement) = balance.ballot_box.latest() else { continue };
@@ -279,7 +279,7 @@ fn add_paper_count(
         ));
 
         if let Some(acceptance) = paper::find_box_acceptance(source.poll, &balance.ballot_box)? {
-            let [sentence, _] = acceptance.describe(words, Edition::Public);
+            let [sentence, _] = acceptance.describe(words, edition);
             report.add_text(sentence);
         }
         for incident in paper::list_box_incidents(source.poll, &balance.ballot_box) {

@@ -3,6 +3,7 @@
 
 use yepiao_api::render::print::poster::{format_percentage, offer_label, verdict_label};
 use yepiao_api::render::workbook::Cell;
+use yepiao_assembly::ballot_kind::WHO_SEES_EXACT_AREAS;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::nomination::{Sex, shown_building};
@@ -10,13 +11,17 @@ use yepiao_assembly::term::Office;
 use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
+use yepiao_election::record::Edition;
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::governance::terms::{self, ElectedPerson};
-use yepiao_flows::voting::filing::figures::{self, VoterTableRow};
+use yepiao_flows::voting::filing::figures::{self, CertifiedTotals, VoterTableRow};
 use yepiao_flows::voting::filing::remarks::list_remarks;
 use yepiao_flows::voting::notices::{self, ResultFigures};
-use yepiao_flows::voting::polls::signed_result::{ItemKind, ItemTotals, OptionVotes, Verdict};
+use yepiao_flows::voting::polls::signed_result::{
+    ItemKind, ItemTotals, OptionVotes, Total, Verdict,
+};
 use yepiao_flows::voting::ties::{TieResult, read_tie_break};
+use yepiao_flows::voting::{counting, disclosure};
 use yepiao_flows::{Context, Error};
 
 use crate::list::label_cell;
@@ -31,17 +36,24 @@ const ANSWER_LABELS: &[(&str, Text)] = &[
 const SUMMARY_COLUMNS: [&str; 6] = ["事项", "项目", "人数", "人数占比", "面积㎡", "面积占比"];
 /// More lines are attached, or they would push the signatures off the summary's first page.
 const MAX_SIGNED_PAGE_REMARKS: usize = 4;
-/// A warning that the totals may reveal choices. Every report that mentions ballot secrecy must
-/// include it.
-pub(super) const SECRECY_CAVEAT: &str = "按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。";
 
-/// Formats a weight, for example `520 人、46000.00 ㎡`.
-pub(super) fn format_weight(weight: Weight) -> String {
-    format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area))
+/// Warns that the totals may reveal choices. Every report that mentions ballot secrecy must say so.
+pub(super) const fn describe_secrecy(edition: Edition) -> &'static str {
+    match edition {
+        Edition::Public => WHO_SEES_EXACT_AREAS,
+        Edition::Full => {
+            "按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。"
+        }
+    }
 }
 
-const fn weight_cells(weight: Weight) -> [Cell; 2] {
-    [Cell::Number(weight.people.cast_signed()), Cell::Area(weight.area)]
+/// Formats a total, for example `520 人、46000.00 ㎡`, or `520 人` if its area is withheld.
+pub(super) fn format_total(total: impl Into<Total>) -> String {
+    let Total { people, area, .. } = total.into();
+    area.map_or_else(
+        || format!("{people} 人"),
+        |area| format!("{people} 人、{} ㎡", SquareMetres(area)),
+    )
 }
 
 fn percentage_cell(part: u64, whole: u64) -> Cell {
@@ -124,27 +136,28 @@ fn build_item_rows(
     label: &str,
     entitled: Weight,
 ) -> Vec<Vec<Cell>> {
-    let build_row = |name: Cell, votes: Weight, whole: Weight| {
-        let [people, area] = weight_cells(votes);
+    let build_row = |name: Cell, votes: Total, whole: Total| {
+        let areas = votes.area.zip(whole.area);
         vec![
             name,
-            people,
+            Cell::Number(votes.people.cast_signed()),
             percentage_cell(votes.people, whole.people),
-            area,
-            percentage_cell(votes.area, whole.area),
+            Cell::from_option(votes.area, Cell::Area),
+            areas.map_or(Cell::Empty, |(part, whole)| percentage_cell(part, whole)),
         ]
     };
 
+    let [entitled, nobody] = [entitled, Weight::ZERO].map(Total::from);
     let took_part = item.readings.by_rule.took_part;
     let mut rows = vec![
-        build_row(Cell::text(label), entitled, Weight::ZERO),
+        build_row(Cell::text(label), entitled, nobody),
         build_row(Cell::text("参与表决"), took_part, entitled),
     ];
     rows.extend(
         answers.into_iter().map(|(name, answer)| build_row(name, answer.votes.both, took_part)),
     );
-    rows.push(build_row(Cell::text("空白票"), item.turnout.both.blank, Weight::ZERO));
-    rows.push(build_row(Cell::text("无效票"), item.turnout.both.invalid, Weight::ZERO));
+    rows.push(build_row(Cell::text("空白票"), item.turnout.both.blank, nobody));
+    rows.push(build_row(Cell::text("无效票"), item.turnout.both.invalid, nobody));
     rows
 }
 
@@ -167,13 +180,17 @@ fn add_remarks(report: &mut Report, result: &ResultFigures) -> Vec<String> {
     [disclosure.warnings.as_slice(), &disclosure.notes, &disclosure.details].concat()
 }
 
-/// Builds the summary of the results (汇总表).
+/// Builds the summary of the results (汇总表), which is the only filed sheet with exact areas.
 pub(super) fn build_summary_report(
     ctx: &mut Context<'_>,
     source: &SheetContext<'_>,
 ) -> Result<Report, Error> {
     let mut report = Report::new("表决结果汇总表");
-    let result = notices::read_result(ctx, source.poll)?;
+    let result = notices::read_exact_result(ctx, source.access, source.poll)?;
+    if counting::public_edition(ctx, source.poll)? == Edition::Public {
+        report.restrict();
+    }
+
     let figures = &result.figures;
     let [_, columns @ ..] = &SUMMARY_COLUMNS;
     let mut all_rows = Vec::new();
@@ -260,11 +277,11 @@ pub(super) fn build_participants_report(
 ) -> Result<Report, Error> {
     const COLUMNS: &[&str] = &["序号", "房号", "业主", "面积㎡", "是否参加"];
     let mut report = Report::new("表决明细表");
-    let turnout = figures::read(ctx, source.poll)?.participation;
+    let CertifiedTotals { edition, participation: turnout, .. } = figures::read(ctx, source.poll)?;
     let choices = if source.poll.has_signed_ballots() {
         "本次是记名投票，各户的选择见选票原件。"
     } else {
-        SECRECY_CAVEAT
+        describe_secrecy(edition)
     };
     report.add_text(format!(
         "本表不列各户的选择和投票方式。名册认定为同一位业主的几套房，合为一行。\n{choices}"
@@ -275,8 +292,8 @@ pub(super) fn build_participants_report(
     report.add_text(format!(
         "{} {}；参加 {}。",
         source.entitled_label(),
-        format_weight(turnout.entitled),
-        format_weight(turnout.took_part)
+        format_total(turnout.entitled),
+        format_total(turnout.took_part)
     ));
 
     let to_row = |VoterTableRow { number, unit, name, area, took_part }| {
@@ -425,9 +442,13 @@ pub(super) fn build_members_report(
                 phone.as_deref().map_or("", String::as_str),
             ]
             .map(Cell::text);
-            rows.push(
-                texts.into_iter().chain(weight_cells(answer.votes.both)).chain(details).collect(),
-            );
+            let Total { people, area, .. } = answer.votes.both;
+            // Everybody on this list has both majorities.
+            let votes = [
+                Cell::Number(people.cast_signed()),
+                area.map_or_else(|| Cell::text("过半数"), Cell::Area),
+            ];
+            rows.push(texts.into_iter().chain(votes).chain(details).collect());
         }
     }
 
@@ -452,6 +473,9 @@ pub(super) fn build_members_report(
         ],
         rows,
     );
+    if figures.edition == Edition::Public {
+        report.add_notes(vec![disclosure::explain_withheld_areas(source.poll)]);
+    }
     report.add_notes(list_remarks(&figures.disclosure));
     if !ties.is_empty() {
         report.add_text(

@@ -92,8 +92,7 @@ const SPACING: Height = 10;
 const SIGNED_INSTRUCTIONS: &str =
     "在您选的那一格里打“√”，在上面的框里签名，把整张票投进票箱。没有签名的票无效。";
 const SECRET_INSTRUCTIONS: &str = "在您选的那一格里打“√”。票上不要写名字，不要做别的记号。\
-    填好后装进信封，封好，在信封上签名。票上印有您的面积，计票人可能认出；用纸质选票的人少时，\
-    从合计也可能推算出您的选择。";
+    填好后装进信封，封好，在信封上签名。票上印有您的面积，计票人可能认出。";
 
 /// The ballots as HTML; `None` if a serial is too long for a QR code.
 pub fn html(header: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {

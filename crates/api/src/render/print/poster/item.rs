@@ -1,10 +1,12 @@
 //! Collects what the poster says about an item, so that it can be measured before it is rendered.
 
 use yepiao_election::outcome::Majority;
-use yepiao_election::weight::{SquareMetres, Weight};
+use yepiao_election::record::Edition;
+use yepiao_election::weight::SquareMetres;
 use yepiao_flows::voting::notices::ResultFigures;
-use yepiao_flows::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
+use yepiao_flows::voting::polls::signed_result::{ItemKind, ItemTotals, Total, Verdict};
 
+use super::meter::Meter;
 use super::{format_percentage, offer_label, verdict_label};
 use crate::render::print::format_ordinal;
 
@@ -22,7 +24,7 @@ pub(super) struct PosterItem {
     /// The answers, or the other candidates.
     pub(super) figures: Vec<Figure>,
     /// Two lines that compare a proposal's votes with the required majority.
-    pub(super) share: Option<[String; 2]>,
+    pub(super) share: Option<[Line; 2]>,
     pub(super) explanation: Option<String>,
 }
 
@@ -31,7 +33,19 @@ pub(super) struct Figure {
     pub(super) name: String,
     /// The rest of the line that starts with the name.
     pub(super) suffix: String,
-    pub(super) lines: Vec<String>,
+    pub(super) lines: Vec<Line>,
+}
+
+/// A line of text, and the bar that is drawn below it.
+pub(super) struct Line {
+    pub(super) text: String,
+    pub(super) meter: Option<Meter>,
+}
+
+impl From<String> for Line {
+    fn from(text: String) -> Self {
+        Self { text, meter: None }
+    }
 }
 
 impl PosterItem {
@@ -90,16 +104,22 @@ fn add_candidates(shown: &mut PosterItem, result: &ResultFigures, item: &ItemTot
 
     for (position, candidate) in item.rank_candidates() {
         let status = result.label_candidate(item, position);
-        let [people, area] = format_votes(candidate.votes.both);
+        let votes = candidate.votes.both;
+        let people = format_people(votes);
         let name = candidate.name.clone();
         let is_drawn = result.elected_by_lot.contains(&name) && !item.is_annulled();
 
         if is_drawn || (has_committee && outcome.elected.contains(&position)) {
-            let mut lines = vec![people, area];
-            lines.extend(is_drawn.then(|| status.to_owned()));
+            let mut lines = format_area(votes).map_or_else(
+                || Vec::from(compare_with_majority(item, position, people.clone())),
+                |area| vec![people.clone().into(), area.into()],
+            );
+            lines.extend(is_drawn.then(|| status.to_owned().into()));
             shown.winners.push((position, Figure { name, suffix: String::new(), lines }));
         } else {
-            let lines = vec![format!("{people} {area}")];
+            let area = format_area(votes).or_else(|| judge_area(item, position));
+            let lines =
+                vec![area.map_or_else(|| people.clone(), |area| format!("{people} {area}")).into()];
             shown.figures.push(Figure { name, suffix: format!("（{status}）"), lines });
         }
     }
@@ -111,26 +131,32 @@ fn add_candidates(shown: &mut PosterItem, result: &ResultFigures, item: &ItemTot
     if !shown.winners.is_empty() {
         shown.title.push_str(&format!("：{} 人当选", shown.winners.len()));
     }
+    if result.figures.edition == Edition::Public && !shown.winners.is_empty() {
+        let ranking = result.ranking_remark.unwrap_or_default();
+        shown.explanation = Some(format!("得票的人数和面积都须过半数（竖线处）。{ranking}"));
+    }
 }
 
 fn add_answers(shown: &mut PosterItem, item: &ItemTotals) {
-    let find_votes = |key: &str| {
-        item.options.iter().find(|answer| answer.name == key).map(|answer| answer.votes.both)
-    };
+    let find = |key: &str| item.options.iter().enumerate().find(|(_, answer)| answer.name == key);
 
     for (key, name) in [("favour", "同意"), ("against", "反对"), ("abstain", "弃权")] {
-        let Some([people, area]) = find_votes(key).map(format_votes) else { continue };
-        let suffix = format!(" {people}");
-        shown.figures.push(Figure { name: name.to_owned(), suffix, lines: vec![area] });
+        let Some((_, answer)) = find(key) else { continue };
+        let suffix = format!(" {}", format_people(answer.votes.both));
+        let lines = Vec::from_iter(format_area(answer.votes.both).map(Line::from));
+        shown.figures.push(Figure { name: name.to_owned(), suffix, lines });
     }
 
-    let shares = find_votes("favour").and_then(|votes| format_shares(item, votes));
-    shown.share = shares.map(|[people, area]| {
-        [
-            format!("同意人数 {people}，面积 {area}"),
-            format!("在参与表决的业主中都须{}", name_majority(item)),
-        ]
-    });
+    let Some((position, favour)) = find("favour") else { return };
+    let [Some(people), area] = format_shares(item, favour.votes.both) else { return };
+    let needed = name_majority(item);
+    shown.share = Some(area.map_or_else(
+        || compare_with_majority(item, position, format!("同意人数 {people}，须{needed}")),
+        |area| {
+            [format!("同意人数 {people}，面积 {area}"), format!("在参与表决的业主中都须{needed}")]
+                .map(Line::from)
+        },
+    ));
 }
 
 fn add_offers(shown: &mut PosterItem, item: &ItemTotals) {
@@ -139,13 +165,19 @@ fn add_offers(shown: &mut PosterItem, item: &ItemTotals) {
     }
 
     for (position, answer) in item.options.iter().enumerate() {
-        let [people, area] = format_votes(answer.votes.both);
-        let [people_share, area_share] = format_shares(item, answer.votes.both).unwrap_or_default();
-        shown.figures.push(Figure {
-            name: answer.name.clone(),
-            suffix: offer_label(item, position).to_owned(),
-            lines: vec![format!("{people} {people_share}"), format!("{area} {area_share}")],
-        });
+        let votes = answer.votes.both;
+        let [people_share, area_share] = format_shares(item, votes).map(Option::unwrap_or_default);
+        let people = format!("{} {people_share}", format_people(votes));
+
+        let lines = if let Some(area) = format_area(votes) {
+            vec![people.into(), format!("{area} {area_share}").into()]
+        } else if item.has_area_majority(position).is_some() {
+            compare_with_majority(item, position, people).into()
+        } else {
+            vec![people.into()]
+        };
+        let suffix = offer_label(item, position).to_owned();
+        shown.figures.push(Figure { name: answer.name.clone(), suffix, lines });
     }
 
     let mut explanation =
@@ -156,19 +188,40 @@ fn add_offers(shown: &mut PosterItem, item: &ItemTotals) {
     shown.explanation = Some(explanation);
 }
 
+/// Draws the head count and the area of the option at `position` against the required majority.
+fn compare_with_majority(item: &ItemTotals, position: usize, people: String) -> [Line; 2] {
+    let area = judge_area(item, position).unwrap_or_else(|| "面积的可能范围".to_owned());
+    [
+        Line { text: people, meter: Meter::for_people(item, position) },
+        Line { text: area, meter: Meter::for_area(item, position) },
+    ]
+}
+
+/// States the verdict on area, which is public only if the head count has the majority.
+fn judge_area(item: &ItemTotals, position: usize) -> Option<String> {
+    let negation = if item.has_area_majority(position)? { "" } else { "未" };
+    Some(format!("面积{negation}{}", name_majority(item)))
+}
+
 fn name_majority(item: &ItemTotals) -> &'static str {
     if item.majority == Some(Majority::Special) { "达到四分之三" } else { "过半数" }
 }
 
-fn format_votes(votes: Weight) -> [String; 2] {
-    [format!("{} 人", votes.people), format!("{}\u{a0}㎡", SquareMetres(votes.area))]
+fn format_people(votes: Total) -> String {
+    format!("{} 人", votes.people)
 }
 
-/// Formats the votes as shares of the people and the area that took part, if anybody did.
-fn format_shares(item: &ItemTotals, votes: Weight) -> Option<[String; 2]> {
+fn format_area(votes: Total) -> Option<String> {
+    votes.area.map(|area| format!("{}\u{a0}㎡", SquareMetres(area)))
+}
+
+/// Formats the votes as shares of the people and of the area that took part. Both are missing if
+/// nobody did, and the second if the area is withheld.
+fn format_shares(item: &ItemTotals, votes: Total) -> [Option<String>; 2] {
     let took_part = item.readings.by_rule.took_part;
-    Some([
-        format_percentage(votes.people, took_part.people)?,
-        format_percentage(votes.area, took_part.area)?,
-    ])
+    let areas = votes.area.zip(took_part.area);
+    [
+        format_percentage(votes.people, took_part.people),
+        areas.and_then(|(part, whole)| format_percentage(part, whole)),
+    ]
 }

@@ -3,7 +3,7 @@
 //!
 //! Lengths are in hundredths of an em, unless their name has a unit.
 
-use super::item::{Figure, PosterItem};
+use super::item::{Figure, Line, PosterItem};
 
 /// The space between the title and the seal.
 const WIDTH_PT: usize = 510;
@@ -20,6 +20,9 @@ const CARD_PADDING: usize = 100;
 const PHOTO: usize = 630;
 const FIGURE_SIZE: usize = 90;
 const FIGURE_LINE: usize = 125;
+const METER: usize = 63;
+/// A proposal's share is nearly as wide as one of this many columns.
+const SHARE_COLUMNS: usize = 2;
 /// The part of a column's width that borders and gaps take.
 const COLUMN_INSET: usize = 90;
 
@@ -62,8 +65,10 @@ impl Layout {
         let cards: Vec<usize> =
             item.winners.iter().map(|(_, winner)| self.measure_card(winner, columns)).collect();
         let figure_columns = item.count_figure_columns();
-        let figures: Vec<usize> =
+        let mut figures: Vec<usize> =
             item.figures.iter().map(|figure| self.measure_figure(figure, figure_columns)).collect();
+        // The share fills the row of a proposal's three answers.
+        figures.extend(item.share.as_ref().map(|lines| self.measure_lines(lines, SHARE_COLUMNS)));
 
         sum([
             ITEM_PADDING,
@@ -86,14 +91,16 @@ impl Layout {
     fn measure_figure(self, figure: &Figure, columns: usize) -> usize {
         let first_line = format!("{}{}", figure.name, figure.suffix);
         sum([
-            self.measure_lines(&[first_line], columns),
+            self.measure_lines(&[first_line.into()], columns),
             self.measure_lines(&figure.lines, columns),
         ])
     }
 
-    fn measure_lines(self, lines: &[String], columns: usize) -> usize {
-        let counts = lines.iter().map(|line| self.count_lines(line, FIGURE_SIZE, columns));
-        sum(counts).saturating_mul(FIGURE_LINE)
+    fn measure_lines(self, lines: &[Line], columns: usize) -> usize {
+        sum(lines.iter().flat_map(|line| {
+            let count = self.count_lines(&line.text, FIGURE_SIZE, columns);
+            [count.saturating_mul(FIGURE_LINE), line.meter.map_or(0, |_| METER)]
+        }))
     }
 
     /// Counts the lines that a text of this font size needs in one of several columns.

@@ -1,20 +1,23 @@
 //! The result on one page: the winners first, then the other items, then any warnings and notes. It
-//! shows only the combined totals of paper and electronic ballots, because the totals of the
-//! smaller group could reveal how people voted.
+//! shows only the combined totals of paper and electronic ballots. The public edition has no exact
+//! areas, so bars show the double majority instead.
 
 mod item;
 mod layout;
+mod meter;
 
 use maud::{Markup, html};
-use yepiao_election::channels::turnout::Participation;
 use yepiao_election::package::{Candidate, CommitteeItem};
+use yepiao_election::record::Edition;
 use yepiao_election::weight::SquareMetres;
+use yepiao_flows::voting::filing::figures::Turnout;
 use yepiao_flows::voting::filing::remarks::list_notes;
 use yepiao_flows::voting::notices::ResultFigures;
 use yepiao_flows::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
 
-use self::item::{PosterItem, list_items};
+use self::item::{Line, PosterItem, list_items};
 use self::layout::Layout;
+use self::meter::Meter;
 use crate::render::print::Document;
 use crate::render::print::annexes::{
     self, PhotoUrls, describe_digest, render_label, render_portrait,
@@ -26,8 +29,6 @@ pub(super) const STYLE: &str = include_str!("../styles/poster.css");
 const TITLE: &str = "表决结果公告";
 /// Maximum length, in characters, of a headline that is printed in the large font.
 const LARGE_HEADLINE_MAX_LEN: usize = 9;
-/// Two thirds in hundredths of a percent.
-const TWO_THIRDS: u32 = 6_667;
 
 /// The outcome of an item in a few words.
 pub const fn verdict_label(item: &ItemTotals) -> &'static str {
@@ -132,10 +133,11 @@ impl Poster<'_> {
     }
 
     fn write_ending(&self) -> String {
-        let full_report = if self.frame.has_links {
-            "全部数字和完整报告，请扫码查看。"
-        } else {
-            "完整报告见《表决结果汇总表》，可以向工作人员查阅。"
+        let full_report = match (self.result.figures.edition, self.frame.has_links) {
+            (Edition::Public, true) => "完整报告请扫码查看。",
+            (Edition::Public, false) => "完整报告可以向工作人员查阅。",
+            (Edition::Full, true) => "全部数字和完整报告，请扫码查看。",
+            (Edition::Full, false) => "完整报告见《表决结果汇总表》，可以向工作人员查阅。",
         };
         format!("{}{full_report}", self.remark)
     }
@@ -163,7 +165,7 @@ impl Poster<'_> {
         let headline = if is_valid { "表决有效".to_owned() } else { reservations.join("，") };
         let is_long = headline.chars().count() > LARGE_HEADLINE_MAX_LEN;
 
-        let Participation { entitled, took_part, .. } = self.result.figures.participation;
+        let Turnout { entitled, took_part, .. } = self.result.figures.participation;
         let people = format!("人数 {} / {} 人", took_part.people, entitled.people);
         let area =
             format!("面积 {} / {} ㎡", SquareMetres(took_part.area), SquareMetres(entitled.area));
@@ -212,7 +214,7 @@ impl Poster<'_> {
                             (render_portrait(candidate, self.photos))
                         }
                         h3 { (render_label(&winner.name)) }
-                        @for line in &winner.lines { p { (line) } }
+                        @for line in &winner.lines { p { (render_line(line)) } }
                     }
                 }
             }
@@ -236,10 +238,23 @@ fn render_figures(item: &PosterItem) -> Markup {
     html! {
         div class={ "figures columns" (item.count_figure_columns()) } {
             @for figure in &item.figures {
-                p { b { (figure.name) } (figure.suffix) @for line in &figure.lines { br; (line) } }
+                p { b { (figure.name) } (figure.suffix) br; (render_lines(&figure.lines)) }
             }
-            @if let Some([share, needed]) = &item.share { p.share.soft { (share) br; (needed) } }
+            @if let Some(lines) = &item.share { p.share.soft { (render_lines(lines)) } }
         }
+    }
+}
+
+fn render_line(line: &Line) -> Markup {
+    html! { (line.text) @if let Some(meter) = line.meter { (meter.render()) } }
+}
+
+/// A bar ends its line, so only a line without one needs a break.
+fn render_lines(lines: &[Line]) -> Markup {
+    let Some((last, others)) = lines.split_last() else { return html! {} };
+    html! {
+        @for line in others { (render_line(line)) @if line.meter.is_none() { br; } }
+        (render_line(last))
     }
 }
 
@@ -252,16 +267,10 @@ fn render_tick() -> Markup {
     }
 }
 
-/// A bar with a mark at the quorum. It is an SVG, because printers omit CSS backgrounds.
 fn render_turnout_bar(label: &str, part: u64, total: u64) -> Markup {
-    let width = to_basis_points(part, total).unwrap_or(0);
     html! {
         p.ends { (label) b { (format_percentage(part, total).unwrap_or_default()) } }
-        svg.meter viewBox="0 0 10000 100" preserveAspectRatio="none" aria-hidden="true" {
-            rect y="20" width="10000" height="60" fill="#ddd" {}
-            rect y="20" width=(width) height="60" fill="#4d918b" {}
-            rect x=(TWO_THIRDS.saturating_sub(25)) width="50" height="100" {}
-        }
+        (Meter::for_turnout(part, total).render())
     }
 }
 

@@ -1,21 +1,49 @@
 use serde_json::{Value, json};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::{CommitteeVote, Scope};
+use yepiao_flows::voting::disclosure::PrintedDisclosure;
+use yepiao_flows::voting::filing::figures::CertifiedTotals;
 
 use super::*;
 use crate::render::print::offers::tests::build_choice;
 use crate::render::print::snapshot;
 
-fn build_result(figures: Value) -> ResultFigures {
+/// Every voter in these tests owns between 60 and 120 m².
+fn withhold_area(total: &mut Value) {
+    let people = total["people"].as_u64().unwrap();
+    let range = json!({ "least": people * 6_000, "most": people * 12_000 });
+    *total = json!({ "people": people, "area_range": range });
+}
+
+fn build_result(edition: Edition, mut figures: Value) -> ResultFigures {
+    let mut disclosure = PrintedDisclosure::default();
+    if edition == Edition::Public {
+        let items = figures["items"].as_array_mut().unwrap();
+        for option in items.iter_mut().flat_map(|item| item["options"].as_array_mut().unwrap()) {
+            withhold_area(&mut option["both"]);
+        }
+        disclosure.figures.push(WITHHELD.to_owned());
+    }
+
     ResultFigures {
-        figures: serde_json::from_value(figures).unwrap(),
+        figures: CertifiedTotals {
+            edition,
+            participation: serde_json::from_value(figures["participation"].take()).unwrap(),
+            items: serde_json::from_value(figures["items"].take()).unwrap(),
+            certificate: String::new(),
+            record: String::new(),
+            disclosure,
+        },
         elected_by_lot: Vec::new(),
         alternates_by_lot: Vec::new(),
         strikes: Vec::new(),
+        ranking_remark: None,
         headline_warning: None,
     }
 }
 
+const WITHHELD: &str =
+    "为防止推算出各户的选择，不公布各选项的精确面积。有疑问的，可以请街道或钥匙保管人核对。";
 const REMARK: &str = "提异议的期限和方式见《表决结果公示》。";
 
 /// The first two candidates share a name, and the third has no photo.
@@ -52,7 +80,7 @@ fn build_election(seats: u16, photo: Digest) -> CommitteeItem {
 }
 
 /// The election is the last item on the ballot, after this many proposals.
-fn count_election(election: &CommitteeItem, proposals: usize) -> ResultFigures {
+fn count_election(edition: Edition, election: &CommitteeItem, proposals: usize) -> ResultFigures {
     let weight = |people: u64| json!({ "people": people, "area": people * 8_956 });
     let item = |kind: &str, title: &str, answers: &[String], verdict: &str| {
         let options: Vec<_> =
@@ -67,6 +95,7 @@ fn count_election(election: &CommitteeItem, proposals: usize) -> ResultFigures {
                 "by_rule": {
                     "took_part": weight(480),
                     "verdict": verdict,
+                    "approvals": vec![json!({ "carried": true }); answers.len()],
                     "elected": Vec::from_iter(0..election.seats),
                     "alternates": [election.seats]
                 },
@@ -80,16 +109,19 @@ fn count_election(election: &CommitteeItem, proposals: usize) -> ResultFigures {
         vec![item("matter", "是否选聘<绿园>物业", &answers, "carried"); proposals];
     items.push(item("committee", &election.title, &election.labels(), "complete"));
 
-    build_result(json!({
-        "participation": {
-            "entitled": weight(720),
-            "took_part": weight(480),
-            "electronic": weight(480),
-            "paper": weight(0),
-            "assisted": weight(0)
-        },
-        "items": items,
-    }))
+    build_result(
+        edition,
+        json!({
+            "participation": {
+                "entitled": weight(720),
+                "took_part": weight(480),
+                "electronic": weight(480),
+                "paper": weight(0),
+                "assisted": weight(0)
+            },
+            "items": items,
+        }),
+    )
 }
 
 /// The browser test checks that each of these posters takes one page.
@@ -105,7 +137,7 @@ fn crowded_posters_start_with_the_winners_and_match_the_snapshot() {
     let sizes = [(5, 0, 0), (5, 2, 1), (7, 2, 0), (7, 3, 3), (9, 2, 2), (11, 1, 0), (11, 4, 3)];
     let pages = sizes.map(|(seats, proposals, notes)| {
         let election = build_election(seats, photo);
-        let mut result = count_election(&election, proposals);
+        let mut result = count_election(Edition::Public, &election, proposals);
         result.headline_warning = Some("已重新计票，存疑选票可能影响结果".to_owned());
         result.figures.disclosure.warnings = vec![warning.to_owned()];
         result.figures.disclosure.notes = vec![note.to_owned(); notes];
@@ -127,7 +159,7 @@ fn crowded_posters_start_with_the_winners_and_match_the_snapshot() {
 fn the_candidate_and_result_posters_match_the_snapshot() {
     let photo = Digest::of(b"photo");
     let election = build_election(5, photo);
-    let result = &count_election(&election, 3);
+    let result = &count_election(Edition::Full, &election, 3);
     let frame = &Frame::example("#/result", "扫码看结果");
     let photos = &PhotoUrls::from([(photo.to_string(), "data:,".to_owned())]);
     let poster = Poster { frame, result, election: Some(&election), photos, remark: REMARK };
@@ -179,7 +211,7 @@ fn the_result_poster_marks_the_offers_that_qualify_for_a_run_off() {
             } }],
     });
 
-    let result = &build_result(figures);
+    let result = &build_result(Edition::Full, figures);
     let frame = &Frame::example("#/result", "扫码看结果");
     let photos = &PhotoUrls::new();
     let page =
@@ -190,6 +222,51 @@ fn the_result_poster_marks_the_offers_that_qualify_for_a_run_off() {
         [2, 0, 2, 0]
     );
     snapshot::assert_snapshot("poster_offers.html", &page);
+}
+
+/// Returns a proposal for which `people` of 480 voters with 42,000 m² are in favour.
+fn count_proposal(people: u64, majority: &str, carried: bool) -> ResultFigures {
+    let took_part = json!({ "people": 480, "area": 4_200_000 });
+    let nobody = json!({ "people": 0 });
+    let verdict = if carried { "carried" } else { "no_decision" };
+    let item = json!({
+        "type": "matter",
+        "title": "是否续聘",
+        "majority": majority,
+        "options": [{ "name": "favour", "both": { "people": people } }],
+        "sentences": [],
+        "turnout": { "both": { "blank": nobody, "invalid": nobody } },
+        "readings": {
+            "by_rule": { "took_part": took_part, "verdict": verdict, "approval": { "carried": carried } }
+        }
+    });
+    let participation = json!({
+        "entitled": took_part,
+        "took_part": took_part,
+        "electronic": { "people": 480 },
+        "paper": nobody,
+        "assisted": nobody
+    });
+    build_result(Edition::Public, json!({ "participation": participation, "items": [item] }))
+}
+
+#[test]
+fn the_area_bar_shows_the_range_on_the_side_of_the_threshold_that_the_verdict_names() {
+    for (people, majority, carried, label, [least, most, threshold]) in [
+        (400, "ordinary", true, "面积过半数", [5_714, 10_000, 5_000]),
+        (280, "ordinary", true, "面积过半数", [5_000, 8_000, 5_000]),
+        (280, "ordinary", false, "面积未过半数", [4_000, 5_000, 5_000]),
+        (240, "ordinary", false, "面积的可能范围", [3_428, 6_857, 5_000]),
+        (360, "special", false, "面积未达到四分之三", [5_142, 7_500, 7_500]),
+        (359, "special", false, "面积的可能范围", [5_128, 10_000, 7_500]),
+    ] {
+        let item = list_items(&count_proposal(people, majority, carried)).remove(0);
+        let [_, area] = item.share.unwrap();
+        assert_eq!(
+            (area.text.as_str(), area.meter),
+            (label, Some(Meter { least, most, threshold }))
+        );
+    }
 }
 
 #[test]
