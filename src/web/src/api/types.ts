@@ -2186,6 +2186,31 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/certificate.jws": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the signed certificate with exact areas.
+         * @description The public certificate has this one's SHA-256 in its field `exact`. Do not post it, because its
+         *     areas can reveal a household's choice. Downloads are logged.
+         *
+         *     **Roles:** `chair`, `supervisor`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        get: operations["counting_download_exact_certificate"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/contact": {
         parameters: {
             query?: never;
@@ -4268,6 +4293,32 @@ export interface paths {
          *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_publish_roll"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/record": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the full record (完整档案) as `full-record.zip`.
+         * @description It is the public record together with `area.bel` and the exact areas, so `yepiao verify` can
+         *     check every area majority. Do not publish it, because it can reveal a household's choice.
+         *     Downloads are logged.
+         *
+         *     **Roles:** `chair`, `supervisor`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        get: operations["counting_download_full_record"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -9584,7 +9635,8 @@ export interface paths {
         };
         /**
          * Download the archive of the count by area.
-         * @description The archive can be read by `belenios-tool`.
+         * @description The archive can be read by `belenios-tool`. It is public only if the full record is, as with
+         *     signed ballots. Otherwise the answer is `403`, and the archive is in the full record.
          */
         get: operations["counting_area"];
         put?: never;
@@ -9840,7 +9892,9 @@ export interface paths {
         };
         /**
          * Download the signed certificate of the result.
-         * @description The certificate is a compact JWS (EdDSA). Its key is in the poll's `jwks.json`.
+         * @description The certificate is a compact JWS (EdDSA). Its key is in the poll's `jwks.json`, and its SHA-256
+         *     is the result code. It has head counts and verdicts, but no exact area for any answer, unless
+         *     the poll was counted by version 0.7.0 or earlier.
          */
         get: operations["counting_certificate"];
         put?: never;
@@ -10211,7 +10265,8 @@ export interface paths {
         /**
          * Download one of the files that were locked before the voting in a public poll.
          * @description The exact bytes are returned, and they never change. `people.json` and `area.json` list every
-         *     voter, and are public only while the election record is public.
+         *     voter, and are public only while the election record is public. With secret ballots, `area.json`
+         *     answers `403`, because it shows which flat has which credential. It is part of the full record.
          */
         get: operations["public_file"];
         put?: never;
@@ -10313,8 +10368,10 @@ export interface paths {
         };
         /**
          * Download the record (选举档案) as `record.zip`.
-         * @description After voting ends it contains the data that trustees check. After the count it also has the
-         *     result. `yepiao verify` checks it.
+         * @description After voting ends it has the log and the encrypted ballots, and after the count also the result.
+         *     `yepiao verify` checks it. This is the public edition, whoever asks, so it has no exact area for
+         *     any answer. Polls with signed ballots, and those counted by version 0.7.0 or earlier, have only
+         *     the full edition.
          *
          *     The record and its archives stop being public 30 days after the poll is final or cancelled. A
          *     download then needs a staff access token or a download token (header `Yepiao-Secret`), and is
@@ -10717,6 +10774,27 @@ export interface paths {
          *     **Authentication:** `secret` in the request body.
          */
         post: operations["trustees_hand_in"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/trustee/record": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the full record, as a trustee.
+         * @description Trustees check it before they sign and decrypt. They can download it from the end of voting
+         *     until the result is final. Downloads are logged.
+         */
+        get: operations["counting_download_trustee_record"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -12786,7 +12864,10 @@ export interface components {
              * @description The trustee's number, starting at 1.
              */
             place: number;
-            /** @description The path of the record, which the trustee has to check first. */
+            /**
+             * @description The path of the full record, which the trustee has to check first. Send the link's secret
+             *     as `Yepiao-Secret`.
+             */
             record: string;
         };
         /** @description The progress of a count, including each trustee's status. */
@@ -19721,7 +19802,7 @@ export interface components {
             /** @description The figures of each item that is in force. Empty if nobody was added. */
             lines: components["schemas"]["Words"][];
             /** @description The owners who were added. Each has a recorded delivery and returned no ballot. */
-            silent: components["schemas"]["Counted"];
+            silent: components["schemas"]["SilentOwners"];
         };
         /** @description A review. */
         ReviewMade: {
@@ -20529,6 +20610,16 @@ export interface components {
             secret: string;
             /** @description The output of `yepiao trustee sign`, byte for byte. */
             signature: string;
+        };
+        /** @description The owners who are added to the majority. */
+        SilentOwners: {
+            /**
+             * Format: int64
+             * @description Their area in 0.01 m². Only the full edition has it.
+             */
+            area?: number;
+            /** Format: int64 */
+            people: number;
         };
         /** @enum {string} */
         SlipDeliveryState: "handed_over" | "sent" | "not_sent" | "waiting" | "void";
@@ -26949,6 +27040,44 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    counting_download_exact_certificate: {
+        parameters: {
+            query?: {
+                /**
+                 * @description Set to `true` to get the version from before any recount or annulment. A result's state,
+                 *     rulings and disclosure are always the current ones.
+                 */
+                original?: boolean;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A JWS */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/plain": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     polls_set: {
         parameters: {
             query?: never;
@@ -32224,6 +32353,58 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
             428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    counting_download_full_record: {
+        parameters: {
+            query?: {
+                /**
+                 * @description Set to `true` to get the version from before any recount or annulment. A result's state,
+                 *     rulings and disclosure are always the current ones.
+                 */
+                original?: boolean;
+            };
+            header?: {
+                /** @description A single range of bytes */
+                Range?: string | null;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A ZIP archive */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            /** @description The requested range */
+            206: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -44328,11 +44509,13 @@ export interface operations {
     counting_certificate: {
         parameters: {
             query?: {
-                /**
-                 * @description Set to `true` to get the version from before any recount or annulment. A result's state,
-                 *     rulings and disclosure are always the current ones.
-                 */
+                /** @description Set to `true` to get the version from before any recount or annulment. */
                 original?: boolean;
+                /**
+                 * @description Set to `true` to get the certificate with exact areas. The answer is `403` unless the
+                 *     result's `edition` is `full`, as with signed ballots.
+                 */
+                exact?: boolean;
             };
             header?: never;
             path: {
@@ -44354,6 +44537,17 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
+            /** @description - [`full_record_only`](/problems/full_record_only): This file could reveal a household's choice, so it is only in the full record. The chair, supervisors, auditors and trustees can download that */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
              *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
@@ -47007,6 +47201,45 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    counting_download_trustee_record: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The part of the trustee's link after `#` */
+                "Yepiao-Secret": string;
+                /** @description A single range of bytes */
+                Range?: string | null;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A ZIP archive */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            /** @description The requested range */
+            206: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     counting_share: {
         parameters: {
             query?: never;
@@ -47065,7 +47298,7 @@ export interface operations {
                      *       },
                      *       "name": "街道办事处",
                      *       "place": 1,
-                     *       "record": "/api/v1/public/polls/vAZRf7Q3o56kqdovh9b3WG/record"
+                     *       "record": "/api/v1/public/trustee/record"
                      *     }
                      */
                     "application/json": components["schemas"]["CountOfTrustee"];
@@ -47172,7 +47405,7 @@ export interface operations {
                      *       },
                      *       "name": "街道办事处",
                      *       "place": 1,
-                     *       "record": "/api/v1/public/polls/vAZRf7Q3o56kqdovh9b3WG/record"
+                     *       "record": "/api/v1/public/trustee/record"
                      *     }
                      */
                     "application/json": components["schemas"]["CountOfTrustee"];
