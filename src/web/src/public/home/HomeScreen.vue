@@ -14,7 +14,6 @@ import PartLinks from '../parts/PartLinks.vue';
 import { linkTo } from '../place.ts';
 import { now, type Poll } from '../poll.ts';
 import { isUndecided, period, reached, rollHangs, type Stop } from '../states.ts';
-import TurnoutNow from '../turnout/TurnoutNow.vue';
 import { isWide } from '../wide.ts';
 import { ACTIONS, LAPSED, MEANING, ON_PAPER, PART_NAMES, slipsWithin, UNDECIDED, W } from '../words.ts';
 import ComingCards from './ComingCards.vue';
@@ -24,6 +23,7 @@ import RoadList from './RoadList.vue';
 
 /** Only a closed poll needs it. */
 const CountNow = defineAsyncComponent(() => import('../count/CountNow.vue'));
+const TurnoutNow = defineAsyncComponent(() => import('../turnout/TurnoutNow.vue'));
 const RoundLinks = defineAsyncComponent(() => import('../parts/RoundLinks.vue'));
 const loadResultCards = (): Promise<typeof import('./ResultCards.vue')> => import('./ResultCards.vue');
 const ResultCards = defineAsyncComponent(loadResultCards);
