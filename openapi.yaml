@@ -7664,8 +7664,9 @@ paths:
       - filing
       summary: Download all documents for the filing office as `filing.zip`.
       description: |-
-        The preparatory group and supervisors may do this after the count. Downloads are logged, as the
-        file has personal data.
+        The chair and supervisors may do this after the count. Members may only if the exact areas are
+        public, because the bundle has those and `full-record.zip`. Downloads are logged, as it also has
+        personal data.
 
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
@@ -15818,8 +15819,9 @@ paths:
       summary: Get a sheet as a printable page.
       description: |-
         Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary`
-        (汇总表). Only the preparatory group and supervisors can get the others. `details` (明细表) and
-        `members` (当选名单) have personal data, so the audit log records each access.
+        (汇总表). Only the preparatory group and supervisors can get the others. `summary` has the exact
+        areas, so unless they are public, only the chair, supervisors and auditors can get it. `details`
+        (明细表) and `members` (当选名单) have personal data, so the audit log records each access.
 
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For some sheets, also `teller`, `canvasser`, `auditor`.
 
@@ -54134,7 +54136,9 @@ components:
           minimum: 0
         area_range:
           $ref: "#/components/schemas/AreaRange"
-          description: Takes the place of `area` in the public edition, for an answer's total (`both`).
+          description: |-
+            Takes the place of `area` in the public edition, for an answer's total (`both`) and for a
+            turnout that leaves out blank ballots.
         people:
           type: integer
           format: int64

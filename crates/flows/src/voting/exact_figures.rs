@@ -59,7 +59,7 @@ pub fn may_see_paper_totals(
 ) -> Result<bool> {
     if access.has_permission(Permission::SeeExactFigures)
         || access.has_permission(Permission::SeePaperTotals) && !poll.has_ended()
-        || poll.has_signed_ballots()
+        || counting::public_edition(ctx, poll)? == Edition::Full
     {
         return Ok(true);
     }

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::views::agenda::ScopePart;
-use yepiao_election::certificate::Decision;
+use yepiao_election::certificate::public::PublicDecision;
+use yepiao_election::certificate::{Candidate, Decision};
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use yepiao_flows::{Error, ResultExt as _};
 
@@ -24,7 +25,8 @@ struct Tally {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     area: Option<u64>,
-    /// Takes the place of `area` in the public edition, for an answer's total (`both`).
+    /// Takes the place of `area` in the public edition, for an answer's total (`both`) and for a
+    /// turnout that leaves out blank ballots.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     area_range: Option<AreaRange>,
@@ -65,7 +67,15 @@ pub(super) struct Certificate {
 }
 
 impl Certificate {
-    pub(super) fn new(decision: &Decision) -> Result<Self, Error> {
+    pub(super) fn exact(decision: &Decision) -> Result<Self, Error> {
+        Self::convert(decision)
+    }
+
+    pub(super) fn public(decision: &PublicDecision) -> Result<Self, Error> {
+        Self::convert(decision)
+    }
+
+    fn convert(decision: &impl Serialize) -> Result<Self, Error> {
         let view = serde_json::to_value(decision).and_then(serde_json::from_value);
         Ok(view.or_internal("a certificate that does not fit its view")?)
     }
@@ -336,6 +346,13 @@ struct CandidateTie {
 #[schema(as = CandidateRanked)]
 pub(super) struct RankedCandidate {
     /// The candidate's position in the published order, starting at 0.
-    pub(super) position: u64,
-    pub(super) name: String,
+    position: u64,
+    name: String,
+}
+
+impl From<&Candidate> for RankedCandidate {
+    fn from(candidate: &Candidate) -> Self {
+        let position = u64::try_from(candidate.position).unwrap_or(u64::MAX);
+        Self { position, name: candidate.name.clone() }
+    }
 }

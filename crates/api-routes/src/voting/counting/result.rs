@@ -15,7 +15,9 @@ use yepiao_api::{
 };
 use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::course::Phase;
+use yepiao_election::certificate::public::AreaCheck;
 use yepiao_election::certificate::{Candidate, Decision, ItemStanding, Verdict};
+use yepiao_election::record::Edition;
 use yepiao_flows::voting::counting::{self, CertifiedResult};
 use yepiao_flows::voting::disclosure::{caveats, second_tally};
 use yepiao_flows::voting::polls::signed_result::{ItemTotals, parse_payload};
@@ -43,6 +45,15 @@ enum ResultEdition {
     Full,
 }
 
+impl From<Edition> for ResultEdition {
+    fn from(edition: Edition) -> Self {
+        match edition {
+            Edition::Public => Self::Public,
+            Edition::Full => Self::Full,
+        }
+    }
+}
+
 /// `implied` if the head counts prove the outcome, whichever participants are behind them.
 /// Otherwise `attested`, and checking the area takes the full record. That is normal in a close
 /// vote, so do not show it as a warning.
@@ -51,6 +62,15 @@ enum ResultEdition {
 enum ItemAreaCheck {
     Implied,
     Attested,
+}
+
+impl From<AreaCheck> for ItemAreaCheck {
+    fn from(check: AreaCheck) -> Self {
+        match check {
+            AreaCheck::Implied => Self::Implied,
+            AreaCheck::Attested => Self::Attested,
+        }
+    }
 }
 
 /// The result of a poll.
@@ -144,18 +164,59 @@ struct ResultItem {
 }
 
 impl ResultItem {
-    fn new(ItemStanding { status, winners }: ItemStanding<'_>, drawn: &[Candidate]) -> Self {
-        let to_view = |winner: &Candidate| RankedCandidate {
-            position: u64::try_from(winner.position).unwrap_or(u64::MAX),
-            name: winner.name.clone(),
-        };
-
-        let status = if drawn.is_empty() { status } else { Verdict::Complete };
+    fn new(
+        ItemStanding { status, winners }: ItemStanding<'_>,
+        area_check: Option<AreaCheck>,
+    ) -> Self {
         Self {
             status,
-            winners: winners.iter().chain(drawn).map(to_view).collect(),
-            area_check: None,
+            winners: winners.iter().map(RankedCandidate::from).collect(),
+            area_check: area_check.map(ItemAreaCheck::from),
         }
+    }
+
+    fn add_drawn(&mut self, drawn: &[Candidate]) {
+        if !drawn.is_empty() {
+            self.status = Verdict::Complete;
+            self.winners.extend(drawn.iter().map(RankedCandidate::from));
+        }
+    }
+}
+
+/// The part of a result that comes from one edition of its certificate.
+struct Figures {
+    edition: Edition,
+    items: Vec<ResultItem>,
+    certified: Certificate,
+}
+
+impl Figures {
+    fn exact(certified: &CertifiedResult) -> Result<Self> {
+        let mut decision: Decision = parse_payload(&certified.certificate)?;
+
+        let mut items = Vec::new();
+        for (position, item) in decision.items.iter_mut().enumerate() {
+            let is_annulled = certified.result.annulled.contains(&position);
+            *item = item.clone().in_force(is_annulled);
+            items.push(ResultItem::new(ItemStanding::of(item, is_annulled), None));
+        }
+        Ok(Self { edition: Edition::Full, items, certified: Certificate::exact(&decision)? })
+    }
+
+    /// Returns what anybody may read, which is exact if the poll's figures are not secret.
+    fn public(ctx: &mut Context<'_>, certified: &CertifiedResult) -> Result<Self> {
+        let Some(mut decision) = certified.public_decision(ctx)? else {
+            return Self::exact(certified);
+        };
+        let checks = counting::list_area_checks(ctx, &certified.poll, &decision)?;
+
+        let mut items = Vec::new();
+        for (position, (item, check)) in decision.items.iter_mut().zip(checks).enumerate() {
+            let is_annulled = certified.result.annulled.contains(&position);
+            *item = item.clone().in_force(is_annulled);
+            items.push(ResultItem::new(ItemStanding::of_public(item, is_annulled), Some(check)));
+        }
+        Ok(Self { edition: Edition::Public, items, certified: Certificate::public(&decision)? })
     }
 }
 
@@ -174,11 +235,10 @@ fn list_drawn(
 }
 
 impl PollResult {
-    fn new(ctx: &mut Context<'_>, certified: CertifiedResult) -> Result<Self> {
+    fn new(ctx: &mut Context<'_>, certified: CertifiedResult, figures: Figures) -> Result<Self> {
         let CertifiedResult {
             poll,
             counted_at,
-            certificate,
             digest,
             record,
             objection_deadline: comments_until,
@@ -187,31 +247,22 @@ impl PollResult {
             superseded_by,
             ..
         } = certified;
+        let Figures { edition, mut items, certified } = figures;
         let caveats = caveats::list(ctx, &poll)?;
-        let disclosure = disclosure::load(ctx, &poll)?;
-        let second_tally = if superseded_by.is_none() {
-            second_tally::load(ctx, &poll, yepiao_election::record::Edition::Full)?
-        } else {
-            None
-        };
+        let disclosure = disclosure::load_edition(ctx, &poll, edition)?;
 
-        let mut decision: Decision = parse_payload(&certificate)?;
-        let mut items = Vec::new();
-        for (item, totals) in decision.items.iter_mut().zip(&result.items) {
-            *item = item.clone().in_force(totals.is_annulled());
-            let standing = ItemStanding::of(item, totals.is_annulled());
-            // A draw belongs to the result that is in force.
-            let drawn = if standing.status == Verdict::Tied && superseded_by.is_none() {
-                list_drawn(ctx, &poll.row.id, totals)?
-            } else {
-                Vec::new()
-            };
-            items.push(ResultItem::new(standing, &drawn));
+        // A second tally and a draw belong to the result that is in force.
+        let is_current = superseded_by.is_none();
+        let second_tally = if is_current { second_tally::load(ctx, &poll, edition)? } else { None };
+        for (item, totals) in items.iter_mut().zip(&result.items) {
+            if is_current && item.status == Verdict::Tied {
+                item.add_drawn(&list_drawn(ctx, &poll.row.id, totals)?);
+            }
         }
 
         Ok(Self {
             state: poll.phase(),
-            edition: ResultEdition::Full,
+            edition: edition.into(),
             published_at: poll.result_published_at().map(to_rfc3339),
             comments_until: comments_until.map(to_rfc3339),
             objections_unanswered,
@@ -225,7 +276,7 @@ impl PollResult {
             superseded_by: superseded_by.map(|digest| digest.to_string()),
             undermined_by: basis::find_lost(ctx, &poll)?.map(|lost| lost.poll.into()),
             items,
-            certified: Certificate::new(&decision)?,
+            certified,
             headline_warning: headline::describe_warning(ctx, &poll, &disclosure)?.map(Into::into),
             disclosure: disclosure.into(),
             place_warning: Caveat::explain_all(&caveats).map(Into::into),
@@ -264,7 +315,8 @@ async fn show_result(
 
     call.query_anonymous(move |ctx| {
         let certified = counting::load_result(ctx, &path.poll, query.version())?;
-        let result = PollResult::new(ctx, certified)?;
+        let figures = Figures::public(ctx, &certified)?;
+        let result = PollResult::new(ctx, certified, figures)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &result)?))
     })
     .await
@@ -295,7 +347,8 @@ async fn show_exact_result(
     let pending = call.query_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &id)?;
         let certified = counting::load_result(ctx, &id, query.version())?;
-        let result = PollResult::new(ctx, certified)?;
+        let figures = Figures::exact(&certified)?;
+        let result = PollResult::new(ctx, certified, figures)?;
         Ok((result, exact_figures::is_look_logged(ctx, access, &poll)?))
     });
     let (result, is_logged) = pending.await?;

@@ -4,18 +4,18 @@
 
 use yepiao_crypto::ed25519::SigningKey;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::certificate::public::PublicDecision;
+use yepiao_election::certificate::public::{AreaCheck, PublicDecision};
 use yepiao_election::channels::public_turnout::PublicTurnout;
 use yepiao_election::record::{Edition, PublishError, Publisher, RecordFormat};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::Outcome;
 use yepiao_store::voting::log as logs;
 
-use crate::voting::counting::certified_result;
 use crate::voting::counting::source::RecordSource;
+use crate::voting::counting::{certified_result, list_effective_strikes};
 use crate::voting::log::{self, Purpose};
 use crate::voting::polls::{self, Poll};
-use crate::{Context, Error, Refusal, Result, write_error};
+use crate::{Context, Error, Refusal, Result, ResultExt as _, write_error};
 
 impl From<PublishError> for Error {
     fn from(error: PublishError) -> Self {
@@ -49,6 +49,19 @@ pub fn check_areas_are_public(ctx: &mut Context<'_>, id: &PollId) -> Result<()> 
 /// edition.
 pub fn load_public_decision(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<PublicDecision>> {
     certified_result(ctx, &poll.row.id)?.public_decision(ctx)
+}
+
+/// Says for each item whether its head counts alone prove its outcome.
+pub fn list_area_checks(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    decision: &PublicDecision,
+) -> Result<Vec<AreaCheck>> {
+    let agenda = polls::package(ctx, poll)?;
+    let strikes = list_effective_strikes(ctx, poll)?;
+
+    let checks = decision.area_checks(&agenda, poll.rules.rules(), &strikes);
+    Ok(checks.or_internal("a public result that no areas can explain")?)
 }
 
 /// Returns the digest that identifies the current result on notices and in timestamps.
