@@ -12,6 +12,7 @@ pub(super) enum Invariant {
     NoFalseAlarm,
     NothingVanishes,
     TwoPeople,
+    BallotIsSecret,
 }
 
 #[derive(Debug, Clone)]

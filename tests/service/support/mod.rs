@@ -9,6 +9,7 @@ pub(crate) mod exports;
 pub(crate) mod gateway;
 pub(crate) mod load;
 pub(crate) mod lock_order;
+pub(crate) mod masking;
 pub(crate) mod operator;
 pub(crate) mod pictures;
 pub(crate) mod plans;

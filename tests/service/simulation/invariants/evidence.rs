@@ -23,9 +23,22 @@ impl Run<'_> {
         download.bytes
     }
 
-    /// Returns the output of `yepiao verify --json` for the poll's current record.
+    /// Returns the output of `yepiao verify --json` for the poll's current public record.
     pub(super) fn verify_record(&mut self) -> Value {
         let record = self.download_record();
+        self.verify(record)
+    }
+
+    /// Like [`Self::verify_record`], for the record with exact areas.
+    pub(super) fn verify_full_record(&mut self) -> Value {
+        let download = self.client.get(Actor::Chair, &self.poll_path("/record"));
+        let symptom = "a result has no full record";
+        Invariant::ViewsAgree.require(download.is_ok(), symptom, &download.body);
+
+        self.verify(download.bytes)
+    }
+
+    fn verify(&mut self, record: Vec<u8>) -> Value {
         if let Some(known) = self.verified.iter().find(|known| known.record == record) {
             return known.report.clone();
         }

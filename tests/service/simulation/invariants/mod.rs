@@ -5,6 +5,7 @@ mod dates;
 mod evidence;
 mod feed;
 mod records;
+mod secrecy;
 mod truth;
 mod views;
 
@@ -91,13 +92,15 @@ impl Run<'_> {
         }
 
         let report = self.verify_record();
-        self.check_truth(&result, &report);
+        let exact = self.read_exact_result();
+        self.check_editions_agree(&result, &exact);
+        self.check_truth(&exact, &report);
         self.check_notice_period(&result, &report);
         self.check_envelopes(&report);
         self.check_solo_acts(&report);
         self.check_final_views(&result, &report);
 
-        outcome.figures.push(format!("{:?}", truth::read_totals(&result)));
+        outcome.figures.push(format!("{:?}", truth::read_totals(&exact)));
         outcome.warnings.extend(list_warnings(&result["disclosure"]));
         outcome.has_ruling |= !items(&result["rulings"]).is_empty();
     }

@@ -28,6 +28,7 @@ impl Run<'_> {
             return;
         }
         self.checked_results.push(result.clone());
+        self.check_secrecy(&result);
 
         let certified = &result["certified"];
         let signed = self.read_certificate();
