@@ -2,9 +2,11 @@
 
 use std::io::{Cursor, Read as _};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
-use yepiao::election::record::{AuditedRecord, Record, RecordStage, ToDecrypt, audit};
+use yepiao::election::record::{
+    AuditedRecord, PublicResult, Record, RecordStage, ToDecrypt, audit,
+};
 
 use super::{DAY, Open};
 use crate::support::server::{Answer, Person, Server, program};
@@ -42,6 +44,18 @@ pub(crate) fn read_from_record(record: &[u8], name: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
     zip.by_name(name).unwrap().read_to_end(&mut bytes).unwrap();
     bytes
+}
+
+#[track_caller]
+fn assert_matches_public_record(result: &Value, audited: PublicResult) {
+    let PublicResult { decision, area_checks } = audited;
+    assert_eq!(result["certified"]["participation"], json!(decision.participation));
+
+    for (position, item) in decision.items.into_iter().enumerate() {
+        let is_annulled = result["annulled"].as_array().unwrap().contains(&position.into());
+        assert_eq!(result["certified"]["items"][position], json!(item.in_force(is_annulled)));
+        assert_eq!(result["items"][position]["area_check"], json!(area_checks[position]));
+    }
 }
 
 impl Open<'_> {
@@ -181,6 +195,12 @@ impl Open<'_> {
             exact["certified"]["participation"],
             serde_json::to_value(expected.participation).unwrap()
         );
+
+        if result["edition"] == "full" {
+            assert_eq!(result["certified"], exact["certified"]);
+        } else {
+            assert_matches_public_record(&result, counted.public.unwrap());
+        }
         result
     }
 
@@ -188,6 +208,12 @@ impl Open<'_> {
     #[track_caller]
     pub(crate) fn exact_result(&self) -> Value {
         self.poll.chair.get(&format!("{}/result", self.poll.path)).ok(200)
+    }
+
+    /// Returns the exact result, after checking the record as [`Self::result`] does.
+    pub(crate) fn verified_exact_result(&self) -> Value {
+        self.result();
+        self.exact_result()
     }
 
     /// Asserts that a checkpoint newer than the record verifies once the later log entries are

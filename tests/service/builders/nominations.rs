@@ -274,7 +274,10 @@ pub(crate) fn codes(server: &Server, phone: &str) -> Vec<String> {
 /// Waits until the phone has received more than `before` codes and returns the next one.
 #[track_caller]
 pub(crate) fn next_code(server: &Server, phone: &str, before: usize) -> String {
-    wait_for_some(&format!("a code for {phone}"), || codes(server, phone).get(before).cloned())
+    wait_for_some(&format!("a code for {phone}"), || {
+        server.run_jobs_if_simulated();
+        codes(server, phone).get(before).cloned()
+    })
 }
 
 /// Returns one text field of each object in an array.

@@ -265,10 +265,14 @@ impl<'s> Open<'s> {
         let questions = &self.election.parameters().questions;
         let selections: Vec<Selection> =
             questions.iter().map(|question| select(question.answers.len())).collect();
+        self.seal_ballot(voter, &selections, seed)
+    }
 
+    /// Builds a signed ballot with one selection for each question.
+    pub(crate) fn seal_ballot(&self, voter: &Voter, selections: &[Selection], seed: u8) -> String {
         let point = voter.credential.decode().unwrap();
         let sealed =
-            Sealer::new(&self.election).seal(&point, &selections, Seed::new([seed; 32])).unwrap();
+            Sealer::new(&self.election).seal(&point, selections, Seed::new([seed; 32])).unwrap();
         let ballot = sealed.sign(&voter.secret, &mut rng()).unwrap();
         String::from_utf8(to_canonical(&ballot).unwrap()).unwrap()
     }

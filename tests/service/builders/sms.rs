@@ -53,7 +53,10 @@ pub(crate) fn with_code(
     }
 
     let challenge = server.post(path, request).ok(202)["challenge"].clone();
-    wait_for("the code", || list_codes().len() > before);
+    wait_for("the code", || {
+        server.run_jobs_if_simulated();
+        list_codes().len() > before
+    });
     let code: String =
         list_codes().pop().unwrap().chars().filter(char::is_ascii_digit).take(6).collect();
     merge(body, &json!({ "challenge": challenge, "code": code }))

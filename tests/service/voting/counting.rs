@@ -251,7 +251,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     late.problem(409, "shares_complete");
     open.poll.comes_to("counted");
 
-    let result = open.result();
+    let result = open.verified_exact_result();
     assert_eq!(result["state"], "counted");
     let item = &result["certified"]["items"][0];
     assert_eq!(
@@ -607,7 +607,7 @@ fn a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority(server: &Server
     open.ends(None);
     assert_eq!(open.count()["ballots"], 4);
     open.opens();
-    let result = open.result();
+    let result = open.verified_exact_result();
     let log = open.record(RecordStage::Counted).report;
     assert_eq!((log.log.ballots, log.log.counting, log.voids.len()), (7, 4, 1));
     let item = &result["certified"]["items"][0];

@@ -412,7 +412,7 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     // With no electronic ballots, the paper totals are the result.
     desk.open.count_comes_to("signing");
     desk.open.opens();
-    let result = desk.open.result();
+    let result = desk.open.verified_exact_result();
     let item = &result["certified"]["items"][0];
     assert_eq!((&item["options"][0]["paper"], &item["options"][0]["both"]), (&two, &two), "{item}");
     assert_eq!(

@@ -196,6 +196,22 @@ fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {
     );
 }
 
+fn everybody_may_read_the_exact_areas_of_signed_ballots(server: &Server) {
+    let mut team = announce(server, "jilin-changchun", &signed());
+    team.begin_voting();
+    team.end_voting(1);
+    team.empty_full_box();
+    team.finish(4, &[]);
+
+    let result = team.open.public_result();
+    assert_eq!(result["edition"], "full");
+    assert_eq!(result["certified"]["items"][0]["options"][0]["both"]["area"], 32_000);
+    assert_eq!(result, team.open.exact_result());
+
+    let member = team.person(Who::Chair).add_staff(&team.open.poll.community, "member");
+    member.get(&team.path("papers/totals")).ok(200);
+}
+
 fn five_tellers_can_sign_the_tally_sheet_for_secret_ballots_too(server: &Server) {
     let mut team = announce(server, "jilin-changchun", &json!({ "ballot": "secret" }));
     assert!(print_ballots(&team).contains("剪下贴在信封上"));
@@ -217,5 +233,6 @@ stories!(
     later_polls_keep_signed_ballots_unless_asked_otherwise,
     owners_are_told_if_their_choices_will_be_posted,
     a_signed_election_never_mentions_envelopes_or_secrecy,
+    everybody_may_read_the_exact_areas_of_signed_ballots,
     five_tellers_can_sign_the_tally_sheet_for_secret_ballots_too,
 );

@@ -43,16 +43,26 @@ fn the_result_and_its_notice_show_a_second_tally_that_decides_nothing(server: &S
 
     let result = read_result(&open);
     assert_eq!(result["items"][0]["status"], "too_few_took_part");
-    assert_eq!(result["second_tally"]["silent"]["people"], 5);
+    assert_eq!(result["second_tally"]["silent"], json!({ "people": 5 }));
 
-    let sentences = [
+    let public_sentences = [
+        "有送达记录而没有投票的 5 人计入多数意见",
+        "这项统计不改变表决结果",
+        "参与 8 人；同意 8 人；反对 0 人。这样算，同意的达到所需比例。",
+    ];
+    let exact_sentences = [
         "有送达记录而没有投票的 5 人、400.00 ㎡",
         "这项统计不改变表决结果",
         "参与 8 人、640.00 ㎡；同意 8 人、640.00 ㎡；反对 0 人、0.00 ㎡。这样算，同意的达到所需比例。",
     ];
-    assert_contains(&result["second_tally"].to_string(), &sentences);
+    assert_contains(&result["second_tally"].to_string(), &public_sentences);
+    assert_contains(&open.exact_result()["second_tally"].to_string(), &exact_sentences);
+
     for text in read_printouts(&open) {
-        assert_contains(&text, &sentences);
+        assert_contains(
+            &text,
+            if text.contains("不得张贴") { &exact_sentences } else { &public_sentences },
+        );
         assert_contains(&text, &["另行统计（不是表决结果）"]);
     }
 

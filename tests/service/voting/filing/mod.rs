@@ -37,7 +37,7 @@ impl Desk<'_> {
         self.does(1, "seal", &self.scans(0, PAPER.as_bytes()).ok(200)).ok(200);
         self.open.count_comes_to("signing");
         self.open.opens();
-        self.open.result()
+        self.open.verified_exact_result()
     }
 }
 

@@ -101,7 +101,7 @@ fn a_member_sees_the_paper_totals_only_of_her_own_running_recount(server: &Serve
     let (desk, totals) = publish_papers(server);
     let open = &desk.open;
     let [counter, bystander] = sign_in_members(server);
-    open.rule([&counter, &bystander], &recount());
+    open.rule(desk.tellers.each_ref(), &recount());
     counter.get(&desk.path("totals")).problem(403, "forbidden");
 
     open.enter_totals(&desk.tellers[0], &totals).ok(200);

@@ -163,10 +163,12 @@ fn a_reproducible_drawing_of_lots_breaks_a_tie(server: &Server) {
     let mut options = certified["options"].as_array().unwrap().iter();
     let position = options.position(|option| option["name"] == first);
     let mut winners = certified["elected"].as_array().unwrap().clone();
-    assert_eq!(result["items"][0], json!({ "status": "tied", "winners": winners }));
+    assert_eq!(result["items"][0]["status"], "tied");
+    assert_eq!(result["items"][0]["winners"], json!(winners));
 
     winners.push(json!({ "position": position, "name": first }));
-    assert_eq!(open.result()["items"][0], json!({ "status": "complete", "winners": winners }));
+    let item = &open.result()["items"][0];
+    assert_eq!((&item["status"], &item["winners"]), (&json!("complete"), &json!(winners)));
 
     // The certificate is unchanged, and the longer log is consistent with it.
     assert_eq!(open.result()["certified"], result["certified"]);

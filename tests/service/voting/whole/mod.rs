@@ -206,7 +206,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
         .chain([&LANDLORD, &UNSOLD])
         .collect();
     // This also verifies the record and both archives, with `yepiao verify` and `belenios-tool`.
-    assert_result(&voting.open.result(), &voting.candidates, &took_part);
+    assert_result(&voting.open.verified_exact_result(), &voting.candidates, &took_part);
     assert_eq!(
         beside.get(&voting.open.path("record")).etag(),
         server.get(&voting.open.path("record")).etag()

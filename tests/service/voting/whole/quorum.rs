@@ -92,7 +92,7 @@ fn run_extended_poll(server: &Server, before: [usize; 2], device: usize, paper: 
     desk.count_and_seal(&voting, &pile, &[&OWNERS[paper]], IN_FAVOUR);
     voting.open.count_comes_to("signing");
     voting.open.opens();
-    let result = voting.open.result();
+    let result = voting.open.verified_exact_result();
 
     let all: Vec<&Owner> = OWNERS.iter().collect();
     let [one, other] = before;
