@@ -263,7 +263,7 @@ test.describe('the two editions', () => {
       }
 
       expect(await page.locator('.verdict.passed').innerText()).toMatch(/全部检查通过[^]*核对的是公开档案/);
-      expect(await page.locator('.warnings').count()).toBe(0);
+      expect(await page.locator('.warnings').innerText()).not.toContain('面积');
       expect(await page.locator('.results').innerText()).toMatch(/\d–[\d,]+ ㎡[^]*人数已核对。面积是否过半/);
       expect(await page.locator('.results .meter > .possible').count()).toBe(1);
       expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);

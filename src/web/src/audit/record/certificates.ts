@@ -1,8 +1,7 @@
 /** Compares each certificate in a record with the result that the record gives. */
 import { utf8 } from '../../crypto/bytes.ts';
 import type { VerifyingKey } from '../../crypto/ed25519.ts';
-import { Reader, type Json } from '../../crypto/json.ts';
-import { openJws } from '../../crypto/jws.ts';
+import type { Json } from '../../crypto/json.ts';
 import { attempt, saidOf } from '../faults.ts';
 import { digestText } from '../json.ts';
 import { toAreaBounds } from '../outcome/area-bounds.ts';
@@ -13,6 +12,7 @@ import { DecideFault, type ItemResult } from './decide.ts';
 import { CERTIFICATE, RULINGS } from './files.ts';
 import type { Package } from './package.ts';
 import { toPublicItems, writePublicFigures } from './public/certificate.ts';
+import { openPublicCertificate } from './public/shape.ts';
 import { writePublicParticipation } from './public/turnout.ts';
 import type { Rules } from './rules.ts';
 import { listAnnulled, type Ruling } from './rulings.ts';
@@ -76,10 +76,9 @@ function comparePublic(
   const { participation, areas } = work.turnout;
   const basis = { ...certified, bounds: toAreaBounds(areas), entitled: participation.entitled };
   try {
-    const stated = openJws('public-certificate', certified.key, bytes);
-    const reader = new Reader(stated);
-    const exact = digestText(reader.field('exact'));
-    const outcomes = work.edition === 'public' ? reader.field('items').list((item) => item) : [];
+    const stated = openPublicCertificate(bytes, certified.key);
+    const exact = digestText(stated.field('exact'));
+    const outcomes = work.edition === 'public' ? stated.field('items').list((item) => item) : [];
     const publicItems = toPublicItems(basis, items, outcomes);
 
     const figures = writePublicFigures(basis.bounds, basis.entitled);
@@ -90,7 +89,7 @@ function comparePublic(
       items: publicItems.map((item) => itemJson(item, figures)),
       ...writeSupersession(work.writtenRulings, count),
     };
-    const faults = listDifferences(expected, stated);
+    const faults = listDifferences(expected, stated.json());
     return faults.length > 0 ? { faults } : { faults, items: publicItems };
   } catch (error) {
     if (error instanceof DecideFault) return { faults: [{ check: 'outcome', said: error.said }] };

@@ -19,6 +19,7 @@ import { inLine } from './lines.ts';
 import { readManifest } from './manifest.ts';
 import type { Opening } from './opening.ts';
 import { readSheet, toSheet, type Sheet } from './paper.ts';
+import { openPublicCertificate } from './public/shape.ts';
 import { readPublicRulings, readRulings, type PublicRuling, type Ruling } from './rulings.ts';
 
 type Keys = Opening['keys'];
@@ -128,7 +129,7 @@ export const openPaper = (work: Work, keys: Keys, bytes: Uint8Array): Sheet =>
     : openRecount(work, keys, bytes);
 
 function findExactCertificate(work: Work, keys: Keys, publicCertificate: Uint8Array): string {
-  const payload = new Reader(openJws('public-certificate', keys.certificate, publicCertificate));
+  const payload = openPublicCertificate(publicCertificate, keys.certificate);
   return work.documents.take(digestText(payload.field('exact')));
 }
 

@@ -1,15 +1,14 @@
 /** Takes from a public certificate the fields that depend on the areas of answers. */
 import type { Reader } from '../../../crypto/json.ts';
-import { oneOf, wholeNumber } from '../../json.ts';
+import { wholeNumber } from '../../json.ts';
 import type { ChoiceReading } from '../../outcome/choice.ts';
 import type { CommitteeReading, Tie } from '../../outcome/committee.ts';
 import type { Approval } from '../../outcome/law.ts';
 import type { MatterReading } from '../../outcome/matter.ts';
 import type { Readings } from '../../outcome/turnout.ts';
 import type { ItemResult } from '../decide.ts';
+import { readCommitteeVerdict, readMatterVerdict } from './shape.ts';
 
-const readMatterVerdict = oneOf('too_few_took_part', 'carried', 'rejected', 'no_decision');
-const readCommitteeVerdict = oneOf('too_few_took_part', 'too_few_elected', 'tied', 'seats_empty', 'complete');
 const readCarried = (approval: Reader): boolean => approval.field('carried').bool();
 
 function readTie(reader: Reader): Tie {
