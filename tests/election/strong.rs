@@ -196,7 +196,7 @@ fn colluding_trustee_and_voter_can_forge_the_v1_proof_but_not_the_strong_proof()
         owner: 1,
         key: community.key(),
         people: Side { event: people_event, tally: &people, share },
-        area: Side { event: area_event, tally: &area, share: &area_share },
+        area: Some(Side { event: area_event, tally: &area, share: &area_share }),
     };
     let good = json::to_canonical(&decryption(&honest).prove(x, &mut rng).unwrap()).unwrap();
     assert_eq!(decryption(&honest).verify(&good), Ok(()));
@@ -233,7 +233,7 @@ fn strong_proof_is_rejected_in_any_other_context() {
         owner: 1,
         key: community.key(),
         people: Side { event: tally_event(&people_archive), tally: &people, share: &people_share },
-        area: Side { event: tally_event(&area_archive), tally: &area, share: &area_share },
+        area: Some(Side { event: tally_event(&area_archive), tally: &area, share: &area_share }),
     };
     let proof = json::to_canonical(&decryption.prove(x, &mut rng).unwrap()).unwrap();
     assert_eq!(decryption.verify(&proof), Ok(()));
@@ -242,7 +242,8 @@ fn strong_proof_is_rejected_in_any_other_context() {
     short.decryption_factors[0].pop();
     let mut bad = people_share.clone();
     bad.decryption_factors[0][1] = Encoding::from_bytes([0; 32]);
-    let with_area = |share| Decryption { area: Side { share, ..decryption.area }, ..decryption };
+    let area_side = decryption.area.unwrap();
+    let with_area = |share| Decryption { area: Some(Side { share, ..area_side }), ..decryption };
     let with_people =
         |share| Decryption { people: Side { share, ..decryption.people }, ..decryption };
     assert_eq!(with_area(&short).verify(&proof), Err(StrongFault::Shape { archive: "area" }));
@@ -253,7 +254,7 @@ fn strong_proof_is_rejected_in_any_other_context() {
     ));
 
     assert_eq!(Decryption { owner: 2, ..decryption }.verify(&proof), Err(StrongFault::Owner(1)));
-    let exchanged = Decryption { people: decryption.area, area: decryption.people, ..decryption };
+    let exchanged = Decryption { people: area_side, area: Some(decryption.people), ..decryption };
     assert_eq!(exchanged.verify(&proof), Err(StrongFault::Proof));
     let other = Scalar::random(&mut rng);
     assert_eq!(decryption.prove(&other, &mut rng), Err(StrongFault::Proof));

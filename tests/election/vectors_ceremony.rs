@@ -486,7 +486,7 @@ fn strong_proof_matches_the_vectors() {
         owner,
         key,
         people: Side { event: people_event, tally: &people, share: &people_share },
-        area: Side { event: area_event, tally: &area, share: &area_share },
+        area: Some(Side { event: area_event, tally: &area, share: &area_share }),
     };
 
     let proof = decryption.prove(&x, &mut Source::script([w])).unwrap();

@@ -11,12 +11,14 @@ use yepiao_election::json;
 use yepiao_election::language::Language;
 use yepiao_election::log::closing::Closing;
 use yepiao_election::participants::custody::{Contribution, SignedStatement};
-use yepiao_election::record::{Record, RecordStage, RecordWriter, ToDecrypt, files as names};
+use yepiao_election::record::{
+    Record, RecordFormat, RecordStage, RecordWriter, ToDecrypt, files as names,
+};
 use yepiao_election::tally::PartialDecryption;
 
 use super::terminal::{print, printable, shown};
 use super::text::Chinese as _;
-use super::verify::audited;
+use super::verify::{audited, refuse_public_record};
 use super::{CommandError, Exit, files, vault};
 
 /// The size limits for a signature and for a partial decryption.
@@ -50,7 +52,12 @@ pub(super) fn command(lang: Language) -> Command {
                         .value_name("RECORD")
                         .required(true)
                         .value_parser(value_parser!(PathBuf))
-                        .help(lang.pick("选举档案 record.zip", "the record, record.zip")),
+                        .help(
+                            lang.pick(
+                                "完整档案 full-record.zip",
+                                "the full record, full-record.zip",
+                            ),
+                        ),
                 )
                 .arg(many(
                     "signature",
@@ -93,6 +100,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let new = required_path(matches, "out")?;
     let unusable = |text: &str| CommandError(format!("{}: {text}", shown(old)));
     let (record, audited) = audited(old, lang)?;
+    refuse_public_record(old, &audited, lang)?;
     let request = audited.decryption.filter(|_| audited.report.stage < RecordStage::Counted);
     let request =
         request.filter(|_| audited.report.stage != RecordStage::Cancelled).ok_or_else(|| {
@@ -131,7 +139,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     }
 
     let mut out = files::NewFile::create(new, lang)?;
-    let written = write(&record, &closing, &parts, out.file());
+    let written = write(&record, request.format, &closing, &parts, out.file());
     written.map_err(|why| CommandError(format!("{}: {}", shown(new), printable(&why, 300))))?;
     out.finish()?;
 
@@ -209,6 +217,7 @@ fn read<T: serde::Serialize + serde::de::DeserializeOwned>(
 /// adds the signatures and the strong proofs.
 fn write<R: Read + Seek + Send>(
     record: &Record<R>,
+    format: RecordFormat,
     closing: &Closing,
     parts: &[Contribution],
     out: &mut File,
@@ -251,8 +260,17 @@ fn write<R: Read + Seek + Send>(
         writer.file(names::CLOSING, &bytes).map_err(|error| error.to_string())?;
     }
     for part in parts {
-        let bytes = json::to_canonical(&part.strong).map_err(|error| error.to_string())?;
-        writer.file(&names::strong(part.owner), &bytes).map_err(|error| error.to_string())?;
+        let proofs = match (format, &part.strong_people) {
+            (RecordFormat::TwoEditions, Some(people)) => vec![
+                (names::strong(part.owner), people),
+                (names::exact_strong(part.owner), &part.strong),
+            ],
+            _ => vec![(names::strong(part.owner), &part.strong)],
+        };
+        for (name, proof) in proofs {
+            let bytes = json::to_canonical(proof).map_err(|error| error.to_string())?;
+            writer.file(&name, &bytes).map_err(|error| error.to_string())?;
+        }
     }
 
     writer.finish().map_err(|error| error.to_string())?.flush().map_err(|error| error.to_string())

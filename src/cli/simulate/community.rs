@@ -3,7 +3,9 @@
 use chacha20::ChaCha20Rng;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::outcome::Subject;
-use yepiao_election::package::{Candidate, CommitteeItem, Item, MatterItem, Package, Scope};
+use yepiao_election::package::{
+    Agenda, Candidate, CommitteeItem, Item, MatterItem, Package, Scope, Secrecy,
+};
 use yepiao_election::roll::{
     AreaBasis, Counting, HolderRow, Identity, IdentityKind, Roll, RollFault, UnitAddress, UnitUse,
 };
@@ -134,8 +136,8 @@ fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
 }
 
 /// The announced package.
-pub(super) fn package(plan: &Plan, rules: &RuleSet, roll: Digest) -> Package {
-    Package {
+pub(super) fn package(plan: &Plan, rules: &RuleSet, roll: Digest) -> Agenda {
+    let package = Package {
         version: 1,
         community: "湖光示范小区".to_owned(),
         title: NAME.to_owned(),
@@ -143,6 +145,13 @@ pub(super) fn package(plan: &Plan, rules: &RuleSet, roll: Digest) -> Package {
         items: build_agenda_items(plan, rules),
         rules: rules.digest(),
         roll,
+    };
+    Agenda {
+        version: 3,
+        paper_only: Some(false),
+        ballot: Some(Secrecy::Secret),
+        participation_visible: Some(false),
+        ..package.into()
     }
 }
 

@@ -3,6 +3,7 @@
 mod after;
 mod log;
 mod poll;
+mod writer;
 
 use std::fs::File;
 use std::io::{BufWriter, Seek as _, Write as _};
@@ -10,6 +11,7 @@ use std::io::{BufWriter, Seek as _, Write as _};
 use log::Log;
 use poll::Poll;
 use rayon::prelude::*;
+use writer::Count;
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::seed::Seed;
 use yepiao_election::archive::Timestamp;
@@ -74,10 +76,10 @@ pub(super) fn hold(
 
     progress.show_counting();
     let sheet = after::sheet(plan, &source, &poll)?;
-    let history = log.close(&poll, &sheet, plan.trustee_list.is_none())?;
+    let count = Count::state(&poll, sheet, &mut log, plan.trustee_list.is_none())?;
     let decrypted = match plan.trustee_list {
         Some(_) => pair.close().map(|_| None)?,
-        None => Some(after::decrypt(&source, &poll, &history, &mut pair)?),
+        None => Some(after::decrypt(&source, &poll, &count.history, &mut pair)?),
     };
     if decrypted.as_ref().is_some_and(|decrypted| {
         decrypted.people != plaintext_totals.people || decrypted.area != plaintext_totals.area
@@ -88,7 +90,7 @@ pub(super) fn hold(
     for mut out in pair.into_inner() {
         out.flush()?;
     }
-    after::pack(&poll, &history, &log, &sheet, decrypted.as_ref(), outputs)?;
+    writer::write_record(&poll, &log, count, decrypted.as_ref(), outputs)?;
     Ok(plaintext_totals)
 }
 

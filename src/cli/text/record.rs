@@ -3,7 +3,7 @@
 
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::language::Language;
-use yepiao_election::record::{RecordCheck, RecordReport, RecordStage};
+use yepiao_election::record::{Edition, RecordCheck, RecordReport, RecordStage};
 
 /// A check's display name.
 pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static str {
@@ -32,8 +32,22 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static
 }
 
 /// Describes what the check guarantees if it passes.
-pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'static str {
+pub(crate) const fn record_meaning(
+    check: RecordCheck,
+    edition: Edition,
+    lang: Language,
+) -> &'static str {
+    let is_public = matches!(edition, Edition::Public);
     match check {
+        RecordCheck::Pair if is_public => {
+            lang.pick("公开档案只有人数这一份", "a public record has only the one by people")
+        }
+        RecordCheck::Turnout if is_public => {
+            lang.pick("人数算得对，面积都在名册上", "people are correct; areas are on the roll")
+        }
+        RecordCheck::Outcome if is_public => {
+            lang.pick("人数重新算过，与面积的结论不矛盾", "people recounted; they fit the verdict")
+        }
         RecordCheck::Container => {
             lang.pick("只装着档案的文件，没有夹带", "contains only the record's files")
         }

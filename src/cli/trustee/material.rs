@@ -9,13 +9,17 @@ use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::leaf::State;
 use yepiao_election::log::loss::Loss;
-use yepiao_election::record::{AuditedRecord, LaterFault, RecordReport, RecordStage, ToDecrypt};
+use yepiao_election::record::{
+    AuditedRecord, Edition, LaterFault, RecordReport, RecordStage, ToDecrypt,
+};
 use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::required;
 use crate::cli::terminal::{print, print_error, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::verify::{address, audited, describe_losses, entries, parse_saved_note};
+use crate::cli::verify::{
+    address, audited, describe_losses, entries, parse_saved_note, refuse_public_record,
+};
 use crate::cli::{CommandError, Exit, vault};
 
 /// The size limit for a checkpoint, which allows for many cosigners.
@@ -27,7 +31,7 @@ pub(super) fn arguments(lang: Language) -> [Arg; 3] {
             .value_name("RECORD")
             .required(true)
             .value_parser(value_parser!(PathBuf))
-            .help(lang.pick("选举档案 record.zip", "the record, record.zip")),
+            .help(lang.pick("完整档案 full-record.zip", "the full record, full-record.zip")),
         Arg::new("checkpoint")
             .long("checkpoint")
             .value_name("FILE")
@@ -155,8 +159,9 @@ impl Material {
     fn read(matches: &ArgMatches, lang: Language) -> Result<Self, MaterialError> {
         let path = required(matches, "record")?;
         let (_, audited) = audited(path, lang)?;
+        refuse_public_record(path, &audited, lang)?;
         let known = KnownLog::of(matches, &audited, lang)?;
-        let warnings = describe_losses(&audited, lang);
+        let warnings = describe_losses(&audited, Edition::Full, lang);
         let AuditedRecord { report, decryption, .. } = audited;
 
         let reject = |text: &str| {

@@ -1,5 +1,8 @@
 //! The table of results in a report.
 
+use yepiao_election::area_bounds::AreaRange;
+use yepiao_election::certificate::public::Votes;
+use yepiao_election::head_counts::HeadCount;
 use yepiao_election::language::Language;
 use yepiao_election::outcome::least_participation;
 use yepiao_election::package::{Part, extent_label};
@@ -13,19 +16,69 @@ const LABEL_COLUMNS: usize = 26;
 const PEOPLE_COLUMNS: usize = 13;
 const AREA_COLUMNS: usize = 18;
 
+/// A number of voters, and as much of their area as the report may show.
+#[derive(Clone, Copy)]
+pub(super) struct Figure {
+    pub(super) people: u64,
+    area: Area,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Area {
+    Exact(u64),
+    Between(u64, u64),
+    Withheld,
+}
+
+impl Figure {
+    /// The area in m², without the unit.
+    pub(super) fn format_area(self) -> Option<String> {
+        match self.area {
+            Area::Between(least, most) if least != most => {
+                Some(format!("{}–{}", SquareMetres(least), SquareMetres(most)))
+            }
+            Area::Exact(area) | Area::Between(area, _) => Some(SquareMetres(area).to_string()),
+            Area::Withheld => None,
+        }
+    }
+
+    /// Orders figures by people, and then by any exact area.
+    pub(super) const fn size(self) -> impl Ord {
+        (self.people, self.area)
+    }
+}
+
+impl From<Weight> for Figure {
+    fn from(Weight { people, area }: Weight) -> Self {
+        Self { people, area: Area::Exact(area) }
+    }
+}
+
+impl From<Votes> for Figure {
+    fn from(Votes { people, area_range: AreaRange { least, most } }: Votes) -> Self {
+        Self { people, area: Area::Between(least, most) }
+    }
+}
+
+impl From<HeadCount> for Figure {
+    fn from(HeadCount { people }: HeadCount) -> Self {
+        Self { people, area: Area::Withheld }
+    }
+}
+
 pub(super) struct Row {
     /// The number and title of the item, in its first row.
     pub(super) item: Option<String>,
     pub(super) label: String,
-    pub(super) part: Weight,
+    pub(super) part: Figure,
     /// The denominator for the percentages, if known.
     pub(super) whole: Option<Weight>,
     pub(super) conclusion: &'static str,
 }
 
 impl Row {
-    pub(super) fn new(label: &str, part: Weight, whole: Option<Weight>) -> Self {
-        Self { item: None, label: label.to_owned(), part, whole, conclusion: "" }
+    pub(super) fn new(label: &str, part: impl Into<Figure>, whole: Option<Weight>) -> Self {
+        Self { item: None, label: label.to_owned(), part: part.into(), whole, conclusion: "" }
     }
 
     pub(super) fn for_turnout(took_part: Weight, entitled: Weight, lang: Language) -> Self {
@@ -45,13 +98,17 @@ impl Row {
         }
     }
 
-    /// The people and the area, each with its percentage.
+    /// The people and the area. Each exact figure has its percentage.
     pub(super) fn format_cells(&self) -> [String; 2] {
         let whole = self.whole.unwrap_or(Weight::ZERO);
-        let Weight { people, area } = self.part;
+        let people = self.part.people;
+        let area_share = match self.part.area {
+            Area::Exact(area) => format_share(area, whole.area),
+            Area::Between(..) | Area::Withheld => String::new(),
+        };
         [
             format!("{people}{}", format_share(people, whole.people)),
-            format!("{}{}", SquareMetres(area), format_share(area, whole.area)),
+            format!("{}{area_share}", self.part.format_area().unwrap_or_default()),
         ]
     }
 

@@ -40,7 +40,7 @@ pub(super) use input::{FileError, Input};
 use progress::Line;
 pub(super) use record::{
     OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_losses, entries,
-    names_other_poll, parse_saved_note, read_note,
+    names_other_poll, parse_saved_note, read_note, refuse_public_record,
 };
 use subject::{Contents, Subject};
 use yepiao_election::audit::{Report, audit};
@@ -155,6 +155,10 @@ pub(super) fn command(lang: Language) -> Command {
             "另存一页可以打印的核验报告（.html）",
             "also write a one-page report to print (.html)",
         )))
+        .arg(Arg::new("exact").long("exact").action(ArgAction::SetTrue).help(lang.pick(
+            "列出完整档案里的精确面积；不得张贴",
+            "show a full record's exact areas; do not post them",
+        )))
         .arg(Arg::new("verbose").long("verbose").action(ArgAction::SetTrue).help(
             lang.pick("在终端上也列出全部检查和数字", "print the full report, even on a terminal"),
         ))
@@ -238,7 +242,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             let given =
                 record::Given { path, older, checkpoint, later, receipts, stamps, extracts };
             return match record::Checked::new(&given, opened, lang) {
-                Ok(checked) => record::report(&given, &checked, digest, sheet, style, lang),
+                Ok(checked) if matches.get_flag("exact") => {
+                    record::report(&given, checked.with_exact_areas(), digest, sheet, style, lang)
+                }
+                Ok(checked) => record::report(&given, checked, digest, sheet, style, lang),
                 Err((culprit, obstacle)) => unusable(culprit, &obstacle),
             };
         }

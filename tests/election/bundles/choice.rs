@@ -8,66 +8,10 @@ use yepiao::election::jcs::to_jcs;
 use yepiao::election::package::Agenda;
 use yepiao::election::record::files;
 
+use crate::bundles::agendas::roof;
 use crate::bundles::scenario::{Bundle, Scenario, Until, failed_checks};
 use crate::bundles::workspace::{Workspace, compare_with_vector, strip_whitespace};
 use crate::bundles::world::{Setup, World};
-
-/// Builds the agenda. Each question's first answer gets 5 of 7 votes, which is more than half but
-/// less than three quarters.
-fn roof(agenda: &mut Agenda) {
-    let annex = |title: &str| {
-        json!([{
-            "title": title,
-            "sha256": Digest::of(title.as_bytes()),
-            "bytes": 52_000
-        }])
-    };
-    let offer = |name: &str, days: &str, fen: u64| {
-        json!({
-            "name": name,
-            "cells": [days],
-            "amount": fen,
-            "annexes": annex(name)
-        })
-    };
-    let plan = |name: &str| json!({"name": name, "cells": []});
-
-    let items = json!([
-        {
-            "type": "choice",
-            "subject": "use_of_fund",
-            "title": "选定屋面维修单位",
-            "text": "",
-            "columns": ["工期"],
-            "offers": [
-                offer("甲公司", "30 天", 1_000_000),
-                offer("乙公司", "20 天", 1_200_000),
-                offer("丙公司", "45 天", 900_000)
-            ],
-        },
-        {
-            "type": "choice",
-            "subject": "rebuilding",
-            "title": "屋面改建方案",
-            "text": "",
-            "columns": [],
-            "offers": [plan("平改坡"), plan("屋顶花园"), plan("光伏屋面")],
-        },
-        {
-            "type": "matter",
-            "subject": "use_of_fund",
-            "title": "是否更换落水管",
-            "text": "",
-            "amount": 80_000
-        },
-    ]);
-
-    agenda.items = serde_json::from_value(items).unwrap();
-    agenda.extent =
-        serde_json::from_value(json!([{"building": "1", "stair": "1"}, {"building": "2号楼"}]))
-            .unwrap();
-    agenda.annexes = serde_json::from_value(annex("维修方案")).unwrap();
-}
 
 fn setup() -> Setup {
     Setup {

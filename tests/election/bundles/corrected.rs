@@ -35,7 +35,8 @@ impl<'w> Counted<'w> {
         let facts = Facts { periods: vec![short_notice()], ..Facts::default() };
         let scenario = with_facts(world, &facts);
         let bundle = scenario.build();
-        let results = bundle.audit().report.archives.map(|archive| {
+        let archives = bundle.audit().report.archives;
+        let results = [archives.people, archives.area.unwrap()].map(|archive| {
             let Some(Totals::Published(rows)) = archive.totals else { panic!("no totals") };
             let result = rows.into_iter().map(|row| row.into_iter().map(Count).collect()).collect();
             ElectionResult { result }

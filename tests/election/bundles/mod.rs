@@ -2,12 +2,14 @@
 //! manifest is regenerated to match, as are the checkpoint and certificate if the attacker has the
 //! service's keys.
 
+mod agendas;
 mod choice;
 mod cli;
 mod container;
 mod corrected;
 mod count;
 mod disclosed;
+mod editions;
 mod entries;
 mod envelopes;
 mod honest;

@@ -25,7 +25,7 @@ use yepiao::election::log::replay::{History, Replay};
 use yepiao::election::log::tree;
 use yepiao::election::paper::{Counting, Serials, Sheet, Teller};
 use yepiao::election::record::{
-    AuditedRecord, README_EN, README_ZH, Record, RecordWriter, audit, files,
+    AuditedRecord, README_EN, README_ZH, Record, RecordFormat, RecordWriter, audit, files,
 };
 use yepiao::election::rules::Identification;
 use yepiao::election::strike::{self, Strike};
@@ -64,12 +64,16 @@ pub(crate) struct Scenario<'w> {
     pub(crate) counted: [Vec<usize>; 2],
     pub(crate) area_list: Vec<u8>,
     pub(crate) sheet: Sheet,
+    /// Replaces the signed sheet, in the record and in its log.
+    pub(crate) paper: Option<Vec<u8>>,
     pub(crate) lines: Vec<Line>,
     /// Removed candidates. Their log entries are in `entries`.
     pub(crate) strikes: Vec<Strike>,
     /// Replaces trustee 1's partial decryption of the tally by people.
     pub(crate) forge: Option<Forge<'w>>,
     pub(crate) until: Until,
+    /// Selects the strong proofs. `editions::draft` writes the other files of version 4.
+    pub(crate) format: RecordFormat,
 }
 
 impl<'w> Scenario<'w> {
@@ -120,13 +124,36 @@ impl<'w> Scenario<'w> {
             counted: [0, 1].map(|_| vec![0, 1, 2, 3, 4, 6]),
             area_list: world.area_list.clone(),
             sheet: sheet(world),
+            paper: None,
             lines: Vec::new(),
             strikes: Vec::new(),
             forge: None,
             until: Until::Counted,
+            format: RecordFormat::Single,
         };
         scenario.lines = scenario.annex();
         scenario
+    }
+
+    /// Replaces the answers on each ballot of [`Self::honest`]. The sixth ballot is the voided one.
+    pub(crate) fn with_choices(mut self, choices: [&[usize]; 7]) -> Self {
+        let ballots = [0, 1, 2, 3, 4, 5, 5].into_iter().zip(choices);
+        self.cast = (1..)
+            .zip(ballots)
+            .map(|(seed, (voter, choices))| self.world.ballot_for(voter, choices, seed))
+            .collect();
+
+        let mut cast = self.cast.iter();
+        for (_, entry) in &mut self.entries {
+            if let Entry::Ballot { sha256, .. } = entry {
+                *sha256 = Digest::of(cast.next().unwrap());
+            }
+        }
+        self
+    }
+
+    fn signed_sheet(&self) -> Vec<u8> {
+        self.paper.clone().unwrap_or_else(|| self.sheet.sign(&key(4)).unwrap())
     }
 
     /// Builds the annex, which has one line for each logged online or paper ballot.
@@ -156,7 +183,7 @@ impl<'w> Scenario<'w> {
 
     /// Serialises the log entries without validating them.
     pub(crate) fn leaves(&self) -> Vec<Vec<u8>> {
-        let paper = self.sheet.sign(&key(4)).unwrap();
+        let paper = self.signed_sheet();
         let leaf = |(index, (time, entry)): (u64, &(u64, Entry))| {
             let mut entry = entry.clone();
             // The tally sheet's entry always refers to the sheet in this record.
@@ -194,7 +221,7 @@ impl<'w> Scenario<'w> {
         put(files::CAST, join_lines(&self.cast));
         put(files::CHANNELS, line::to_bytes(&self.lines).unwrap());
         if history.sheet.is_some() || history.cancelled.is_none() {
-            put(files::PAPER, self.sheet.sign(&key(4)).unwrap());
+            put(files::PAPER, self.signed_sheet());
         }
 
         let (credentials, _) = CredentialList::parse(&world.area_list);
@@ -227,8 +254,8 @@ impl<'w> Scenario<'w> {
                 Statement::new(world.election.phi(), &sheet, [people.event, area.event]);
             put(files::CLOSING, closing(world, &statement).to_bytes().unwrap());
             if self.until >= Until::Decrypting {
-                for (owner, proof) in self.decrypt(&mut people, &mut area) {
-                    put(&files::strong(owner), proof);
+                for (name, proof) in self.decrypt(&mut people, &mut area) {
+                    put(&name, proof);
                 }
             }
             if self.until >= Until::Counted {
@@ -262,8 +289,9 @@ impl<'w> Scenario<'w> {
         bundle
     }
 
-    /// Adds each trustee's partial decryptions to the archives and returns the strong proofs.
-    fn decrypt(&self, people: &mut Archive, area: &mut Archive) -> Vec<(usize, Vec<u8>)> {
+    /// Adds each trustee's partial decryptions to the archives and returns the strong proofs
+    /// with their file names.
+    fn decrypt(&self, people: &mut Archive, area: &mut Archive) -> Vec<(String, Vec<u8>)> {
         let phi = self.world.election.phi();
         let mut proofs = Vec::new();
         for (owner, x) in &self.world.trustee_keys {
@@ -275,9 +303,18 @@ impl<'w> Scenario<'w> {
                 owner: *owner,
                 key: Point::generator_times(x),
                 people: Side { event: people.event, tally: &people.tally, share: &honest },
-                area: Side { event: area.event, tally: &area.tally, share: &second },
+                area: Some(Side { event: area.event, tally: &area.tally, share: &second }),
             };
-            proofs.push((*owner, to_canonical(&decryption.prove(x, &mut rng).unwrap()).unwrap()));
+            let statements = match self.format {
+                RecordFormat::Single => vec![(files::strong(*owner), decryption)],
+                RecordFormat::TwoEditions => vec![
+                    (files::exact_strong(*owner), decryption),
+                    (files::strong(*owner), Decryption { area: None, ..decryption }),
+                ],
+            };
+            for (name, statement) in statements {
+                proofs.push((name, to_canonical(&statement.prove(x, &mut rng).unwrap()).unwrap()));
+            }
 
             let first = self
                 .forge

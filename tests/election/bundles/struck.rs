@@ -1,45 +1,15 @@
 //! Records of an election in which a candidate was struck off after the announcement.
 
-use yepiao::crypto::hash::Digest;
 use yepiao::election::certificate::{CommitteeResult, ItemResult};
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::outcome::CommitteeVerdict;
-use yepiao::election::package::{Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope};
 use yepiao::election::record::files;
 use yepiao::election::strike::{Strike, StrikeCause};
 
+use crate::bundles::agendas::{CANDIDATES, ELECTION_CHOICES, election};
 use crate::bundles::scenario::{Bundle, Scenario};
 use crate::bundles::workspace::compare_with_vector;
 use crate::bundles::world::{END, Setup, World};
-
-const NAMES: [&str; 3] = ["赵一", "钱二", "孙三"];
-/// Each ballot's voter and chosen candidates. Including the paper ballot, the first candidate has 5
-/// votes and the others 4 each. The second candidate has more area than the third.
-const CHOICES: [(usize, &[usize]); 7] =
-    [(0, &[0, 1]), (1, &[0, 2]), (2, &[0, 2]), (3, &[0, 1]), (4, &[1, 2]), (5, &[0]), (5, &[1, 2])];
-
-/// Sets up an election for two seats and one alternate.
-fn election(package: &mut Package) {
-    let candidate = |name: &str| Candidate {
-        name: name.into(),
-        building: "1栋".into(),
-        age_band: "50-59".into(),
-        political_status: None,
-        occupation: None,
-        resume: "退休教师".into(),
-        plans: "公开账目".into(),
-        photo: None,
-    };
-    package.items = vec![Item::Committee(CommitteeItem {
-        title: "补选业主委员会委员".into(),
-        text: String::new(),
-        scope: Scope::Vacancies,
-        seats: 2,
-        alternates: 1,
-        vote: CommitteeVote::UpToSeats,
-        candidates: NAMES.map(candidate).to_vec(),
-    })];
-}
 
 fn world() -> World {
     World::with(Setup { package: election, ..Setup::default() })
@@ -49,27 +19,16 @@ fn strike(world: &World, candidate: usize, cause: StrikeCause, reason: Option<&s
     Strike::new(
         &world.opening.uuid,
         (0, candidate),
-        NAMES[candidate],
+        CANDIDATES[candidate],
         (cause, reason.map(str::to_owned)),
-        NAMES[candidate].into(),
+        CANDIDATES[candidate].into(),
     )
 }
 
 /// Builds a scenario in which the strikes are logged at `time`, or by default shortly before voting
 /// closes.
 fn scenario<'w>(world: &'w World, strikes: &[Strike], time: Option<u64>) -> Scenario<'w> {
-    let mut scenario = Scenario::honest(world);
-    scenario.cast = (1..)
-        .zip(CHOICES)
-        .map(|(seed, (voter, choices))| world.ballot_for(voter, choices, seed))
-        .collect();
-    let mut ballots = scenario.cast.iter();
-    for (_, entry) in &mut scenario.entries {
-        if let Entry::Ballot { sha256, .. } = entry {
-            *sha256 = Digest::of(ballots.next().unwrap());
-        }
-    }
-
+    let mut scenario = Scenario::honest(world).with_choices(ELECTION_CHOICES);
     for strike in strikes {
         let time = time.unwrap_or(END - 50_000);
         // Insert in time order, so that entries referenced by others keep their indices.
@@ -157,7 +116,7 @@ fn candidate_removal_must_be_logged_before_the_tally_sheet_and_match_the_poll() 
     );
 
     let mut other = withdrew.clone();
-    other.name = NAMES[1].into();
+    other.name = CANDIDATES[1].into();
     assert_eq!(failed_checks(scenario(&world, &[other], None)), ["log"]);
 
     let mut elsewhere = withdrew.clone();

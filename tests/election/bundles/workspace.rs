@@ -18,6 +18,10 @@ impl Workspace {
         workspace
     }
 
+    pub(crate) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.path().join(name)).unwrap()
+    }
+
     pub(crate) fn verify(&self, arguments: &[&str]) -> (Option<i32>, String, String) {
         self.run(&[&["verify"], arguments].concat())
     }

@@ -70,14 +70,30 @@ fn belenios_accepts_simulated_elections() {
 #[test]
 #[ignore = "needs belenios-tool"]
 fn belenios_accepts_archives_of_a_multiple_choice_poll() {
-    let record =
-        Record::open(fs::File::open(test_path("vectors/record-choice.zip")).unwrap()).unwrap();
+    assert_eq!(check_archives("record-choice.zip"), [files::PEOPLE, files::AREA]);
+}
+
+#[test]
+#[ignore = "needs belenios-tool"]
+fn belenios_accepts_the_archives_of_both_editions() {
+    assert_eq!(check_archives("record-v4-full.zip"), [files::PEOPLE, files::AREA]);
+    assert_eq!(check_archives("record-v4-public.zip"), [files::PEOPLE]);
+}
+
+/// Has the tool verify each archive in a stored record, and returns their names.
+fn check_archives(vector: &str) -> Vec<&'static str> {
+    let file = fs::File::open(test_path(&format!("vectors/{vector}"))).unwrap();
+    let record = Record::open(file).unwrap();
     let folder = tempfile::tempdir().unwrap();
-    for name in [files::PEOPLE, files::AREA] {
+
+    let mut names = vec![files::PEOPLE, files::AREA];
+    names.retain(|name| record.container().lists(name));
+    for name in &names {
         let mut bytes = Vec::new();
         std::io::copy(&mut record.stream(name).unwrap(), &mut bytes).unwrap();
         independent_tool_agrees(&write(&folder, name, &bytes)).unwrap();
     }
+    names
 }
 
 /// Recreates each vote of a Belenios election with `yepiao ballot make`, covering blank votes and

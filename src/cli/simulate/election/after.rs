@@ -1,42 +1,35 @@
-//! Counts the paper ballots, decrypts and signs the tally, and writes the record.
+//! Counts the paper ballots, and signs and decrypts the tally.
 
-use std::io::{self, BufWriter, Seek as _, Write as _};
+use std::io;
 
 use yepiao_crypto::group::{Point, Scalar};
 use yepiao_crypto::hash::Digest;
-use yepiao_election::certificate::{self, Parts};
-use yepiao_election::channels::turnout::Participation;
-use yepiao_election::credential::CredentialList;
-use yepiao_election::log::checkpoint::Checkpoint;
+use yepiao_election::json;
 use yepiao_election::log::closing::{Closing, Statement};
 use yepiao_election::log::replay::History;
-use yepiao_election::log::tree;
 use yepiao_election::pair::Pair;
 use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
-use yepiao_election::record::{RecordWriter, counted_items, files, revised_readmes};
+use yepiao_election::record::files;
 use yepiao_election::strong::{Decryption, Side};
 use yepiao_election::tally::{ElectionResult, make_share};
 use yepiao_election::weight::Weight;
-use yepiao_election::{channels, jcs, json};
 use zeroize::Zeroizing;
 
-use super::log::Log;
 use super::poll::Poll;
-use super::{Outputs, Plan, Selection, Source, choose, on_paper};
+use super::{Plan, Selection, Source, choose, on_paper};
 use crate::cli::simulate::error::SimulationError;
 
 /// The decrypted totals, with the trustees' signatures and proofs.
 pub(super) struct Decrypted {
     pub(super) people: Vec<Vec<u64>>,
     pub(super) area: Vec<Vec<u64>>,
-    results: [ElectionResult; 2],
-    closing: Vec<u8>,
-    /// Each trustee's number and strong proof.
-    strong: Vec<(u32, Vec<u8>)>,
+    pub(super) results: [ElectionResult; 2],
+    /// `closing.json` and the strong proofs, with their names in the record.
+    pub(super) files: Vec<(String, Vec<u8>)>,
 }
 
-/// Counts the paper ballots and returns the signed tally sheet, `paper.json`.
-pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>, SimulationError> {
+/// Counts the paper ballots and returns the tally sheet.
+pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Sheet, SimulationError> {
     let questions = &poll.election.parameters().questions;
     let phi = poll.election.phi();
     let mut sheet = Sheet::empty(phi, questions.iter().map(|question| question.answers.len()));
@@ -73,7 +66,7 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
         tellers: [teller("计票人甲", 50), teller("计票人乙", 70)],
         scan: Digest::of(b"no scan: this is make-believe"),
     });
-    Ok(sheet.sign(&poll.paper_key)?)
+    Ok(sheet)
 }
 
 fn add_selection(
@@ -116,7 +109,7 @@ pub(super) fn decrypt<W: io::Write>(
     let closing =
         Closing::new(&statement, poll.trustees.quorum.iter().map(sign).collect()).to_bytes()?;
 
-    let mut strong = Vec::new();
+    let mut signed = vec![(files::CLOSING.to_owned(), closing)];
     for (number, x) in &poll.trustees.quorum {
         let mut rng = source.of("share", *number);
         let first = make_share(phi, x, people, &mut rng);
@@ -130,10 +123,14 @@ pub(super) fn decrypt<W: io::Write>(
             people: Side { event: people_event, tally: people, share: &first },
             area: Some(Side { event: area_event, tally: area, share: &second }),
         };
-        strong.push((
-            *number,
-            json::to_canonical(&decryption.prove(x, &mut rng).map_err(SimulationError::own)?)?,
-        ));
+        let statements = [
+            (files::exact_strong(owner), decryption),
+            (files::strong(owner), Decryption { area: None, ..decryption }),
+        ];
+        for (name, statement) in statements {
+            let proof = statement.prove(x, &mut rng).map_err(SimulationError::own)?;
+            signed.push((name, json::to_canonical(&proof)?));
+        }
         pair.share(owner, &first, &second)?;
     }
 
@@ -142,84 +139,5 @@ pub(super) fn decrypt<W: io::Write>(
         result.result.iter().map(|row| row.iter().map(|n| n.0).collect()).collect()
     };
     let [people, area] = results.each_ref().map(numbers);
-    Ok(Decrypted { people, area, results, closing, strong })
-}
-
-/// Writes the record. `decrypted` is `None` if the trustees have not decrypted the tally yet.
-pub(super) fn pack(
-    poll: &Poll,
-    history: &History,
-    log: &Log,
-    sheet: &[u8],
-    decrypted: Option<&Decrypted>,
-    outputs: Outputs<'_>,
-) -> Result<(), SimulationError> {
-    let Outputs { people, area, cast, record } = outputs;
-    let (credentials, _) = CredentialList::parse(&poll.area_list);
-    let participation =
-        Participation::of(history, &log.lines, &credentials).map_err(SimulationError::own)?;
-
-    let mut writer = RecordWriter::new(BufWriter::new(record));
-    let [zh, en] = revised_readmes();
-    writer.file(files::README_ZH, zh.as_bytes())?;
-    writer.file(files::README_EN, en.as_bytes())?;
-    writer.file(files::OPENING, &poll.opening.to_bytes()?)?;
-    writer.file(files::RULES, poll.rules_text.as_bytes())?;
-    writer.file(files::PACKAGE, &poll.package.to_bytes().map_err(SimulationError::own)?)?;
-    writer.file(files::ROLL, &jcs::to_jcs(&poll.roll)?)?;
-    writer.file(files::LOG, &log.leaves)?;
-    for (name, file) in [(files::CAST, cast), (files::PEOPLE, people), (files::AREA, area)] {
-        file.rewind()?;
-        writer.stream(name, |out| Ok::<_, SimulationError>(io::copy(file, out).map(drop)?))?;
-    }
-    writer.file(
-        files::CHANNELS,
-        &channels::line::to_bytes(&log.lines).map_err(SimulationError::own)?,
-    )?;
-    writer.file(files::PAPER, sheet)?;
-    writer.file(files::TURNOUT, &participation.to_bytes()?)?;
-    writer.file(files::CHECKPOINT, &checkpoint(poll, history)?)?;
-
-    let Some(decrypted) = decrypted else {
-        writer.finish()?.flush()?;
-        return Ok(());
-    };
-    writer.file(files::CLOSING, &decrypted.closing)?;
-    for (owner, proof) in &decrypted.strong {
-        writer
-            .file(&files::strong(usize::try_from(*owner).map_err(SimulationError::own)?), proof)?;
-    }
-
-    let sheet = Sheet::open(sheet, &poll.opening.keys.paper).map_err(SimulationError::own)?;
-    let [people, area] = &decrypted.results;
-    let certificate = certificate::expected(Parts {
-        opening: &poll.opening,
-        election: &poll.election,
-        items: &counted_items(&poll.package, poll.rules.rules()),
-        rules: &poll.rules,
-        roll: poll.roll.totals,
-        participation,
-        people,
-        area,
-        paper: &sheet,
-        history,
-        files: writer.certified(),
-    });
-    let certificate = certificate.map_err(SimulationError::own)?.sign(&poll.certificate_key)?;
-    writer.file(files::CERTIFICATE, &certificate)?;
-    writer.finish()?.flush()?;
-    Ok(())
-}
-
-/// The checkpoint of the whole log, with the witness's cosignature.
-fn checkpoint(poll: &Poll, history: &History) -> Result<Vec<u8>, SimulationError> {
-    let size = u64::try_from(history.leaf_hashes.len()).map_err(SimulationError::own)?;
-    let head = Checkpoint {
-        origin: poll.opening.origin.clone(),
-        size,
-        root: tree::root(&history.leaf_hashes),
-    };
-    let mut note = head.sign(&poll.log_signer).map_err(SimulationError::own)?;
-    note.sign(&poll.witness, poll.end.div_euclid(1000).saturating_add(4 * 3600));
-    Ok(note.to_string().into_bytes())
+    Ok(Decrypted { people, area, results, files: signed })
 }

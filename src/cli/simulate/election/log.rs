@@ -15,7 +15,7 @@ use crate::cli::simulate::error::SimulationError;
 const HOUR: u64 = 3_600_000;
 
 pub(super) struct Log {
-    replay: Option<Replay>,
+    replay: Replay,
     source: [u8; 32],
     /// The log entries, each followed by a newline.
     pub(super) leaves: Vec<u8>,
@@ -27,9 +27,8 @@ pub(super) struct Log {
 impl Log {
     /// Starts the log with its opening entry.
     pub(super) fn open(poll: &Poll, source: &Source) -> Result<Self, SimulationError> {
-        let replay = Some(Replay::new(Rules::of(poll.rules.rules(), poll.opening.closing)));
         let mut log = Self {
-            replay,
+            replay: start_replay(poll),
             source: source.0,
             leaves: Vec::new(),
             lines: Vec::new(),
@@ -41,13 +40,11 @@ impl Log {
     }
 
     fn append(&mut self, time: u64, entry: Entry) -> Result<u64, SimulationError> {
-        let replay =
-            self.replay.as_mut().ok_or_else(|| SimulationError::own("the log was closed"))?;
-        let index = replay.tree().size();
+        let index = self.replay.tree().size();
         let number = u32::try_from(index).map_err(SimulationError::own)?;
         let nonce = Nonce::random(&mut Source(self.source).of("nonce", number));
         let leaf =
-            replay.append(Leaf { index, nonce, time, entry }).map_err(SimulationError::own)?;
+            self.replay.append(Leaf { index, nonce, time, entry }).map_err(SimulationError::own)?;
         self.leaves.extend_from_slice(&leaf);
         self.leaves.push(b'\n');
         Ok(index)
@@ -107,23 +104,40 @@ impl Log {
         Ok(())
     }
 
-    /// Logs the end of voting and the tally sheet, and the final state if the poll was `counted`.
-    pub(super) fn close(
+    /// Logs the end of voting, and returns the history up to there.
+    pub(super) fn close(&mut self, poll: &Poll) -> Result<History, SimulationError> {
+        self.append(poll.end, Entry::Close)?;
+        self.append(poll.end, Entry::State { state: State::Closed, reason: None })?;
+        Ok(self.read_history(poll))
+    }
+
+    /// Logs the facts and the public tally sheet, and the final state if the poll was `counted`.
+    pub(super) fn finish(
         &mut self,
         poll: &Poll,
-        sheet: &[u8],
+        facts: Entry,
+        sheet: &str,
         counted: bool,
     ) -> Result<History, SimulationError> {
         let after = |hours: u64| poll.end.saturating_add(hours.saturating_mul(HOUR));
-        self.append(poll.end, Entry::Close)?;
-        self.append(poll.end, Entry::State { state: State::Closed, reason: None })?;
-        self.append(after(2), Entry::Sheet { sha256: Digest::of(sheet) })?;
+        self.append(after(2), facts)?;
+        self.append(after(2), Entry::Sheet { sha256: Digest::of(sheet.as_bytes()) })?;
         if counted {
             self.append(after(3), Entry::State { state: State::Counted, reason: None })?;
         }
-
-        let replay =
-            self.replay.take().ok_or_else(|| SimulationError::own("the log was closed"))?;
-        Ok(replay.finish())
+        Ok(self.read_history(poll))
     }
+
+    fn read_history(&self, poll: &Poll) -> History {
+        let mut replay = start_replay(poll);
+        self.leaves
+            .trim_ascii_end()
+            .split(|byte| *byte == b'\n')
+            .for_each(|leaf| replay.read(leaf));
+        replay.finish()
+    }
+}
+
+fn start_replay(poll: &Poll) -> Replay {
+    Replay::new(Rules::of(poll.rules.rules(), poll.opening.closing))
 }

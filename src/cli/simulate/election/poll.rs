@@ -9,7 +9,7 @@ use yepiao_election::credential::{CredentialList, PrivateCredential, base58_char
 use yepiao_election::log::note::{KeyKind, NoteSigner};
 use yepiao_election::log::opening::{Cosigner, Credentials, Keys, Maker, Opening};
 use yepiao_election::log::rules::Schedule;
-use yepiao_election::package::Package;
+use yepiao_election::package::Agenda;
 use yepiao_election::parameters::{Election, Parameters};
 use yepiao_election::roll::{Counting, MaskedRoll};
 use yepiao_election::rules::RuleSet;
@@ -41,7 +41,7 @@ pub(super) struct Poll {
     voters: Vec<Voter>,
     pub(super) rules_text: String,
     pub(super) rules: RuleSet,
-    pub(super) package: Package,
+    pub(super) package: Agenda,
     pub(super) roll: MaskedRoll,
     pub(super) opening: Opening,
     pub(super) election: Election,

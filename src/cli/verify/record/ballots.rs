@@ -5,8 +5,8 @@ use yepiao_election::language::Language;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::{Loss, LostVotes};
 use yepiao_election::log::receipt::Receipt;
-use yepiao_election::log::replay::{Fate, LoggedVoid};
-use yepiao_election::record::{AuditedRecord, RecordReport, RecordStage};
+use yepiao_election::log::replay::{Fate, LoggedBallot, LoggedVoid};
+use yepiao_election::record::{AuditedRecord, Edition, RecordFormat, RecordReport, RecordStage};
 use yepiao_election::weight::SquareMetres;
 
 use crate::cli::terminal::{printable, wrap_hanging};
@@ -78,7 +78,13 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
                 "; the poll was cancelled, so no ballots are counted",
             )
             .to_owned(),
-        (Fate::Counts, _) => lang.pick("，计入结果", ", and counts").to_owned(),
+        (Fate::Counts, _) => match find_counted_area(record, ballot).map(SquareMetres) {
+            Some(area) => lang.select([
+                format!("，按 {area} ㎡ 计入结果"),
+                format!(", and counts with {area} m²"),
+            ]),
+            None => lang.pick("，计入结果", ", and counts").to_owned(),
+        },
         (Fate::Void(by), Language::Chinese) => {
             format!(
                 "，没有计入：第 {by} 条把它作废了。{}",
@@ -107,13 +113,24 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
     format!("{place}{status}")
 }
 
+/// The area with which a ballot counts. Its owner cannot look that up in a public record.
+pub(super) fn find_counted_area(record: &AuditedRecord, ballot: &LoggedBallot) -> Option<u64> {
+    let is_counted = ballot.counts() && record.report.stage != RecordStage::Cancelled;
+    let area = record.area_of(&ballot.credential)?;
+    (is_counted && record.report.format == RecordFormat::TwoEditions).then_some(area)
+}
+
 /// Describes each loss of log entries, followed by the receipts submitted for lost ballots.
-pub(in crate::cli) fn describe_losses(record: &AuditedRecord, lang: Language) -> Vec<String> {
+pub(in crate::cli) fn describe_losses(
+    record: &AuditedRecord,
+    figures: Edition,
+    lang: Language,
+) -> Vec<String> {
     record
         .losses
         .iter()
         .map(|one| describe_loss(one, lang))
-        .chain(record.lost_votes.map(|votes| lost_votes(votes, lang)))
+        .chain(record.lost_votes.map(|votes| lost_votes(votes, figures, lang)))
         .collect()
 }
 
@@ -137,22 +154,22 @@ fn describe_loss(loss: &Loss, lang: Language) -> String {
 }
 
 /// Gives the number of receipts for lost ballots, and the voting weight missing from the result.
-fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Language) -> String {
-    let people = uncounted.people;
-    let area = SquareMetres(uncounted.area);
-    match lang {
-        Language::Chinese => {
-            format!(
-                "业主交回了 {receipts} 份丢失选票的回执。其中 {people} 人（{area} 平方米）没有票计入结果。"
-            )
-        }
-        Language::English => {
-            format!(
-                "Receipts handed in for lost ballots: {receipts}. Of those voters, still not \
-                 counted: {people} ({area} m²)."
-            )
-        }
-    }
+fn lost_votes(votes: LostVotes, figures: Edition, lang: Language) -> String {
+    let receipts = votes.receipts;
+    let people = votes.uncounted.people;
+    let area = SquareMetres(votes.uncounted.area);
+    let area = match figures {
+        Edition::Full => lang.select([format!("（{area} 平方米）"), format!(" ({area} m²)")]),
+        Edition::Public => String::new(),
+    };
+
+    lang.select([
+        format!("业主交回了 {receipts} 份丢失选票的回执。其中 {people} 人{area}没有票计入结果。"),
+        format!(
+            "Receipts handed in for lost ballots: {receipts}. Of those voters, still not counted: \
+             {people}{area}."
+        ),
+    ])
 }
 
 /// Explains that a saved checkpoint covers lost entries.

@@ -57,8 +57,11 @@ impl<'p> SidecarFiles<'p> {
     pub(super) fn check(&self, record: &AuditedRecord) -> SidecarResults {
         let report = &record.report;
         // What was issued for an earlier certificate stays genuine after a ruling.
-        let superseded: Vec<Digest> =
-            record.rulings.iter().map(|ruling| Digest::of(ruling.superseded.as_bytes())).collect();
+        let superseded: Vec<Digest> = record
+            .rulings_as_written
+            .iter()
+            .map(|ruling| Digest::of(ruling.superseded.as_bytes()))
+            .collect();
 
         let check_stamp = |(path, reply): &(&Path, Vec<u8>)| -> Result<CheckedStamp, StampError> {
             let stamp = Stamp::parse(reply)?;

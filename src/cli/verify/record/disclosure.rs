@@ -1,6 +1,5 @@
 //! Lists the remarks about a record's result: its disclosure, and what the verifier itself noticed.
 
-use yepiao_election::certificate::DecisionItem;
 use yepiao_election::disclosure::{Level, Line, Remark};
 use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::{Language, Text};
@@ -9,6 +8,7 @@ use yepiao_election::record::AuditedRecord;
 use yepiao_election::rules::Identification;
 use yepiao_election::time::DAY_MS;
 
+use super::outcome::Outcome;
 use super::{Checked, ballots, remarks};
 use crate::cli::terminal::printable;
 
@@ -66,25 +66,26 @@ fn list_all(checked: &Checked) -> Vec<Line> {
     let report = &record.report;
     let mut lines = checked.disclosure.as_ref().map(|one| one.lines.clone()).unwrap_or_default();
 
-    if record.has_official_platform && record.decision.is_some() {
+    let result = checked.result();
+    if record.has_official_platform && result.is_some() {
         lines.push(Line::new(Remark::OfficialPlatform, PAPER_BALLOTS_ONLY));
     }
 
-    let items = record.decision.iter().flat_map(|decision| &decision.items);
+    let items = result.iter().flat_map(|result| &result.items);
     for (position, item) in items.enumerate() {
-        if let Some(text) = find_open_seats(item) {
+        if let Some(text) = find_open_seats(item.outcome) {
             lines.push(Line::new(Remark::OpenSeats, text).about_item(position));
         }
     }
 
     // A disclosure weighs the losses. Without a result, nothing shows that they are harmless.
     let loss = if checked.disclosure.is_some() { Remark::Explanation } else { Remark::CouldChange };
-    lines.extend(to_lines(loss, |lang| ballots::describe_losses(record, lang)));
+    lines.extend(to_lines(loss, |lang| ballots::describe_losses(record, checked.figures, lang)));
     lines.extend(to_lines(classify_window(record), |lang| remarks::window(report, lang)));
     lines.extend(to_lines(Remark::MissingCosigner, |lang| {
         remarks::describe_missing_cosigners(report, lang)
     }));
-    lines.extend(describe_counts(record));
+    lines.extend(describe_counts(record, result.map_or(0, |_| record.strikes.len())));
     lines
 }
 
@@ -105,7 +106,7 @@ fn classify_window(record: &AuditedRecord) -> Remark<'static> {
     if is_long { Remark::LongVotingPeriod } else { Remark::ShortPeriod }
 }
 
-fn describe_counts(record: &AuditedRecord) -> Vec<Line> {
+fn describe_counts(record: &AuditedRecord, strikes: usize) -> Vec<Line> {
     let weakly_identified = record.ballots_by_level().get(&Identification::Digits);
     let envelopes = EnvelopeCounts::of(&record.envelopes).unwrap_or_default();
     let counts = [
@@ -116,7 +117,7 @@ fn describe_counts(record: &AuditedRecord) -> Vec<Line> {
         ),
         (
             Remark::Strikes,
-            record.decision.as_ref().map_or(0, |_| record.strikes.len()),
+            strikes,
             ["名候选人在公告以后退出或被除名。", "Candidates removed after the announcement"],
         ),
         (
@@ -157,9 +158,9 @@ fn describe_counts(record: &AuditedRecord) -> Vec<Line> {
     lines
 }
 
-fn find_open_seats(item: &DecisionItem) -> Option<Text> {
-    let DecisionItem::Committee(result) = item else { return None };
-    match result.readings.by_rule.verdict {
+const fn find_open_seats(outcome: Outcome<'_>) -> Option<Text> {
+    let Outcome::Election { verdict, .. } = outcome else { return None };
+    match verdict {
         CommitteeVerdict::Tied => {
             Some(["有候选人得票相同，要另行决定。", "a tie has to be decided separately."])
         }

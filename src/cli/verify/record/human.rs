@@ -1,23 +1,22 @@
 //! The full text report on a record.
 
 use yepiao_election::audit::{Report, Status};
-use yepiao_election::certificate::{Decision, DecisionItem};
 use yepiao_election::disclosure::Level;
 use yepiao_election::language::Language;
 use yepiao_election::record::files::CERTIFICATE;
 use yepiao_election::record::{
-    AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport,
-    Side,
+    ContinuedLog, Edition, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side,
 };
-use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::kept::{Agreement, OTHER_POLL};
-use super::{Checked, Given, ballots, disclosure, remarks};
+use super::outcome::{ShownItem, ShownResult};
+use super::{Checked, Given, ballots, disclosure, edition, remarks};
 use crate::cli::terminal::{pad, printable, shown, width, wrap, wrap_hanging};
 use crate::cli::text::{
     Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning,
     record_stage, state_word,
 };
+use crate::cli::verify::figures::Figure;
 use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, checked_by, paint};
 use crate::cli::verify::sheet::{Finding, group_digits, write_warnings};
 
@@ -29,7 +28,7 @@ pub(super) const MAX_URL_CHARS: usize = 400;
 /// The whole report.
 pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> String {
     let report = &checked.record.report;
-    let page = RecordPage { lang, report };
+    let page = RecordPage { lang, report, checked };
     let mut text = page.render_summary(given);
     if report.is_damaged() {
         text.push_str(&page.render_damage());
@@ -43,14 +42,12 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
     text.extend(checked.beside.list_commands().iter().map(|command| format!("  {command}\n")));
 
     text.push_str(&page.render_turnout());
-    if let Some(outcome) = &checked.record.decision {
-        text.push_str(&page.render_outcome(outcome, &checked.record));
-    }
+    text.extend(checked.result().map(|result| page.render_outcome(&result)));
     for level in [Level::Note, Level::Fact] {
         let lines = disclosure::list_at_level(checked, lang, level);
         text.extend(lines.iter().map(|line| wrap_hanging("  · ", line)));
     }
-    text.push_str(&page.render_remarks(&checked.record));
+    text.push_str(&page.render_remarks());
     text.push_str(&page.render_limitations());
 
     let warnings = disclosure::list_at_level(checked, lang, Level::Warning);
@@ -65,6 +62,7 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
 struct RecordPage<'r> {
     lang: Language,
     report: &'r RecordReport,
+    checked: &'r Checked,
 }
 
 impl RecordPage<'_> {
@@ -74,9 +72,11 @@ impl RecordPage<'_> {
 
     fn render_summary(&self, given: &Given<'_>) -> String {
         let lang = self.lang;
-        let people = &self.report.archives.people;
         let mut facts = Vec::new();
-        if let Some((parameters, fingerprint)) = &people.election {
+        if let Some(name) = edition::name(&self.checked.record, lang) {
+            facts.push((lang.pick("档案种类", "Edition"), name.to_owned()));
+        }
+        if let Some((parameters, fingerprint)) = self.report.archives.people.election.as_ref() {
             facts.push((lang.pick("选举", "Election"), printable(&parameters.name, TEXT)));
             facts.push((lang.pick("编号", "Id"), parameters.uuid.clone()));
             facts.push((lang.pick("选举校验码", "Fingerprint"), fingerprint.clone()));
@@ -123,7 +123,7 @@ impl RecordPage<'_> {
             let meaning = format!(
                 "{}{}",
                 requirement_prefix(result.status, lang),
-                record_meaning(result.check, lang)
+                record_meaning(result.check, self.report.edition, lang)
             );
             text.push_str(&check(lang, result.status, record_check(result.check, lang), &meaning));
             text.push_str(&self.render_findings(result));
@@ -221,21 +221,34 @@ impl RecordPage<'_> {
         paint(BAD, text)
     }
 
+    /// The eligible voters, those who took part, and each channel.
+    fn list_turnout(&self) -> Option<[Figure; 5]> {
+        match self.checked.figures {
+            Edition::Full => self.report.participation.map(|exact| {
+                [exact.entitled, exact.took_part, exact.electronic, exact.assisted, exact.paper]
+                    .map(Figure::from)
+            }),
+            Edition::Public => self.report.public_participation.map(|public| {
+                let [electronic, assisted, paper] =
+                    [public.electronic, public.assisted, public.paper].map(Figure::from);
+                [public.entitled.into(), public.took_part.into(), electronic, assisted, paper]
+            }),
+        }
+    }
+
     fn render_turnout(&self) -> String {
         let lang = self.lang;
         let mut text = self.heading("参加情况", "Turnout");
         text.push_str(&self.render_warning());
-        if let Some(participation) = &self.report.participation {
-            let rows = [
-                (lang.pick("有权投票", "eligible"), participation.entitled),
-                (lang.pick("参加表决", "took part"), participation.took_part),
-                (lang.pick("　网上", "  online"), participation.electronic),
-                (lang.pick("　协助", "  assisted"), participation.assisted),
-                (lang.pick("　纸质", "  on paper"), participation.paper),
-            ];
-            for (label, weight) in rows {
-                text.push_str(&format!("  {}  {}\n", pad(label, 12), format_weight(weight, lang)));
-            }
+        let labels = [
+            lang.pick("有权投票", "eligible"),
+            lang.pick("参加表决", "took part"),
+            lang.pick("　网上", "  online"),
+            lang.pick("　协助", "  assisted"),
+            lang.pick("　纸质", "  on paper"),
+        ];
+        for (label, figure) in labels.into_iter().zip(self.list_turnout().into_iter().flatten()) {
+            text.push_str(&format!("  {}  {}\n", pad(label, 12), format_figure(figure, lang)));
         }
 
         let log = self.report.log;
@@ -265,45 +278,41 @@ impl RecordPage<'_> {
         text
     }
 
-    fn render_outcome(&self, outcome: &Decision, record: &AuditedRecord) -> String {
-        let annulled = record.annulled();
-        let mut text = if record.has_official_platform {
+    fn render_outcome(&self, result: &ShownResult<'_>) -> String {
+        let mut text = if self.checked.record.has_official_platform {
             self.heading("纸质选票的计票结果", "Result of the paper ballots")
         } else {
             self.heading("结果", "Result")
         };
         text.push_str(&self.render_warning());
-        for (position, item) in outcome.items.iter().enumerate() {
+        for (position, item) in result.items.iter().enumerate() {
             let number = position.saturating_add(1);
-            text.push_str(&self.render_item(number, item, annulled.contains(&position)));
+            text.push_str(&self.render_item(number, item, result.annulled.contains(&position)));
+            if result.attested.contains(&position) {
+                text.push_str(&wrap_hanging("    · ", self.lang.select(edition::ATTESTED)));
+            }
         }
         text
     }
 
-    fn render_item(&self, number: usize, item: &DecisionItem, is_annulled: bool) -> String {
-        let turnout = item.turnout();
+    fn render_item(&self, number: usize, item: &ShownItem<'_>, is_annulled: bool) -> String {
         let lang = self.lang;
         let head = match lang {
             Language::Chinese => format!("  第 {number} 项  "),
             Language::English => format!("  Item {number}: "),
         };
-        let mut text = wrap_hanging(&head, &printable(item.title(), TEXT));
+        let mut text = wrap_hanging(&head, &printable(item.title, TEXT));
 
-        // Combine electronic and paper votes, because the smaller channel's totals could reveal
-        // choices.
-        let mut rows: Vec<(String, Weight)> = item
-            .options()
-            .iter()
-            .map(|option| (answer(item, &option.name, lang), option.both))
-            .collect();
+        let mut rows: Vec<(String, Figure)> =
+            item.options.iter().map(|(name, both)| (item.name_answer(name, lang), *both)).collect();
         let others = [
-            (lang.pick("（空白票）", "(blank)"), turnout.both.blank),
-            (lang.pick("（无效票）", "(invalid)"), turnout.both.invalid),
+            (lang.pick("（空白票）", "(blank)"), item.blank),
+            (lang.pick("（无效票）", "(invalid)"), item.invalid),
         ];
         rows.extend(
             others
                 .into_iter()
-                .filter(|(_, both)| *both != Weight::ZERO)
+                .filter(|(_, both)| both.people > 0)
                 .map(|(name, both)| (name.to_owned(), both)),
         );
 
@@ -316,7 +325,7 @@ impl RecordPage<'_> {
         let people = rows.iter().map(|(_, both)| both.people.to_string().len()).max().unwrap_or(0);
         let area = rows
             .iter()
-            .map(|(_, both)| SquareMetres(both.area).to_string().len())
+            .filter_map(|(_, both)| Some(both.format_area()?.chars().count()))
             .max()
             .unwrap_or(0);
 
@@ -326,13 +335,14 @@ impl RecordPage<'_> {
             // The figures go on the last line of a long name.
             let last = lines.pop().unwrap_or_default();
             lines.iter().for_each(|line| text.push_str(&format!("    {line}\n")));
-            let square = SquareMetres(both.area).to_string();
             let owners = lang.pick("人", "people");
             let metres = lang.pick("㎡", "m²");
+            let square = both.format_area().map(|square| format!("  {square:>area$} {metres}"));
             text.push_str(&format!(
-                "    {}  {:>people$} {owners}  {square:>area$} {metres}\n",
+                "    {}  {:>people$} {owners}{}\n",
                 pad(&last, names),
-                both.people
+                both.people,
+                square.unwrap_or_default()
             ));
         }
 
@@ -341,7 +351,7 @@ impl RecordPage<'_> {
             return text;
         }
 
-        for sentence in item.sentences() {
+        for sentence in item.sentences {
             let description = match lang {
                 Language::Chinese => &sentence.zh,
                 Language::English => &sentence.en,
@@ -352,7 +362,7 @@ impl RecordPage<'_> {
     }
 
     /// The second tally and the notes on the result.
-    fn render_remarks(&self, record: &AuditedRecord) -> String {
+    fn render_remarks(&self) -> String {
         let mut text = String::new();
         if let Some(second) = &self.report.remarks.second {
             text.push_str(&self.heading("另计，不是结果", "Second tally, not the result"));
@@ -360,7 +370,7 @@ impl RecordPage<'_> {
             text.push_str(&remarks::second(second, self.lang));
         }
 
-        let description = remarks::remarks(record, self.lang);
+        let description = remarks::remarks(self.checked, self.lang);
         if !description.is_empty() {
             text.push_str(&self.heading("其他说明", "Notes"));
             text.push_str(&description);
@@ -476,6 +486,10 @@ pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
         Agreement::Confirmed | Agreement::Superseded => {
             return match disclosure::find_reservation(checked) {
                 Some([zh, en]) => lang.select([format!("{zh}。"), format!("{en}.")]),
+                None if checked.has_attested_items() => {
+                    let [zh, en] = edition::ATTESTED;
+                    lang.select([format!("各项检查都通过。{zh}"), format!("This record is valid. {en}")])
+                }
                 None => record_conclusion(report, lang),
             };
         }
@@ -517,26 +531,15 @@ const fn requirement_prefix(status: Status, lang: Language) -> &'static str {
     }
 }
 
-/// The display name of an answer. A proposal's answers are stored as codes and need translating.
-pub(super) fn answer(item: &DecisionItem, name: &str, lang: Language) -> String {
-    let is_choice = matches!(item, DecisionItem::Choice(_));
-    match name {
-        "都不同意" if is_choice => lang.pick("都不同意", "none of them").to_owned(),
-        "弃权" if is_choice => lang.pick("弃权", "abstain").to_owned(),
-        name if is_choice => printable(name, TEXT),
-        "favour" => lang.pick("同意", "in favour").to_owned(),
-        "against" => lang.pick("反对", "against").to_owned(),
-        "abstain" => lang.pick("弃权", "abstain").to_owned(),
-        name => printable(name, TEXT),
-    }
-}
-
-fn format_weight(weight: Weight, lang: Language) -> String {
-    let area = SquareMetres(weight.area);
-    match lang {
-        Language::Chinese => format!("{} 人，{area} ㎡", weight.people),
-        Language::English if weight.people == 1 => format!("1 person, {area} m²"),
-        Language::English => format!("{} people, {area} m²", weight.people),
+fn format_figure(figure: Figure, lang: Language) -> String {
+    let people = match (lang, figure.people) {
+        (Language::Chinese, people) => format!("{people} 人"),
+        (Language::English, 1) => "1 person".to_owned(),
+        (Language::English, people) => format!("{people} people"),
+    };
+    match figure.format_area() {
+        Some(area) => lang.select([format!("{people}，{area} ㎡"), format!("{people}, {area} m²")]),
+        None => people,
     }
 }
 

@@ -7,18 +7,20 @@ use serde::Serialize;
 use serde_json::Value;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
-use yepiao_election::certificate::{DecisionItem, ItemStanding, Sentence};
+use yepiao_election::certificate::Sentence;
 use yepiao_election::disclosure::{Disclosure, Level};
 use yepiao_election::envelope::EnvelopeCounts;
+use yepiao_election::head_counts::Shown;
 use yepiao_election::language::Language;
 use yepiao_election::log::leaf::State;
 use yepiao_election::log::loss::{Loss, LostVotes};
 use yepiao_election::log::replay::{Fate, LoggedVoid};
-use yepiao_election::record::{RecordCheckResult, RecordComparison};
+use yepiao_election::record::{Edition, RecordCheckResult, RecordComparison};
 use yepiao_election::ruling::{Remedy, Ruling};
 
+use super::json_items::{ItemObject, list_items};
 use super::json_remarks::{RemarksObject, remarks};
-use super::{Checked, Given, disclosure};
+use super::{Checked, Given, ballots, disclosure};
 use crate::cli::terminal::json_line as line;
 use crate::cli::text::{RECORD_LIMITS, record_stage_code};
 use crate::cli::verify::json::{CheckObject, NotProven, check};
@@ -28,6 +30,8 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
   format        "yepiao/verify-record/v1"
   file          the name as given
   verdict       "valid" (exit 0) or "invalid" (1); "unusable" (2) as below
+  edition       "public" or "full". A public record has {people} without area
+                everywhere but in entitled, took_part, total and parking
   stage         "closed", "cancelled", "signed", "decrypting", "counted"
   election      {name, uuid, fingerprint} or null
   log           {leaves, ballots, counting, papers, cosigned, voids: [{index,
@@ -48,12 +52,17 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
                 the verdict) and winners: [{position, name}]. Nobody is listed
                 as elected if the item was annulled or no committee was
                 formed. An annulled item has no sentences. If status is "tied",
-                winners is incomplete: the record has no draw or re-vote
+                winners is incomplete: the record has no draw or re-vote.
+                area_check is "verified" in a full record. In a public one it
+                is "implied" by the head counts, or else "attested": possible,
+                but only the full record proves it. There, each option's both
+                has area_range: {least, most}
   annulled      only if there are any: the annulled items, counted from 0
   rulings       only if there are any: [{remedy: {type: "recount" | "annul" |
                 "order" | "revoke", ...}, by, reason, time, supersedes}]
   disclosure    null, or for a valid result {stated, clean, level, facts:
                 {doubts, periods, miscount, stands, corrections}, addenda,
+                early_end and place_warnings (only if there are any),
                 items: [{could_change, contested, non_voters_could_change,
                 depends_on_invalid, annulled, margin}], lines: [{item, level:
                 "warning" | "note" | "fact", warning, with_figures, zh, en}]}
@@ -72,7 +81,8 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
                 manifest rules roll package opening threshold log checkpoint
                 cast pair rebuilt annex paper turnout closing strong outcome
                 certificate
-  archives      {people, area}: the checks of each .bel, as below
+  archives      {people, area}: the checks of each .bel, as below; area is
+                null in a public record
   files         SHA-256 of each file by its name
   against       null, or {file, holds, outcome: "continues" | "other_poll" |
                 "differs" | "shorter" | "other_statement" | "withdrawn",
@@ -81,7 +91,8 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
   later         only with --later: {holds, entries, state, message}, entries
                 added after the record, and the poll's latest state
   receipt       null, or {file, holds, index, fate: "counts" | "void" |
-                "replaced" | "paper", by, message}; by: the entry that decided
+                "replaced" | "paper", by, message}; by: the entry that decided.
+                With a full record of version 4, a counted ballot has its area.
                 Both have lost_by, the entry of losses, if that explains it
   receipts      only with several --receipt: all of them, in order. Then
                 receipt is the first that fails, or else the first
@@ -94,6 +105,7 @@ struct Object<'r> {
     format: &'static str,
     file: &'r str,
     verdict: &'static str,
+    edition: Edition,
     stage: &'static str,
     election: Option<Election<'r>>,
     log: Log<'r>,
@@ -126,14 +138,6 @@ struct Object<'r> {
 }
 
 #[derive(Serialize)]
-struct ItemObject<'r> {
-    #[serde(flatten)]
-    item: DecisionItem,
-    #[serde(flatten)]
-    standing: ItemStanding<'r>,
-}
-
-#[derive(Serialize)]
 struct RulingObject<'r> {
     remedy: &'r Remedy,
     by: &'r [String],
@@ -161,7 +165,7 @@ struct Log<'r> {
     #[serde(skip_serializing_if = "<[Loss]>::is_empty")]
     losses: &'r [Loss],
     #[serde(skip_serializing_if = "Option::is_none")]
-    lost_votes: Option<LostVotes>,
+    lost_votes: Option<Shown<'r, LostVotes>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     envelopes: Option<EnvelopeCounts>,
 }
@@ -238,6 +242,8 @@ struct KeptReceipt {
     index: Option<u64>,
     fate: Option<&'static str>,
     by: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    area: Option<u64>,
     message: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     lost_by: Option<u64>,
@@ -248,12 +254,17 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
     let report = &checked.record.report;
     let people = &report.archives.people;
     let checks = |report: &Report| report.checks.iter().map(check).collect();
+    let participation = match report.edition {
+        Edition::Full => serde_json::to_value(report.participation),
+        Edition::Public => serde_json::to_value(report.public_participation),
+    };
     let receipts = list_receipts(given, checked);
 
     line(&Object {
         format: "yepiao/verify-record/v1",
         file: &given.path.to_string_lossy(),
         verdict: if checked.holds() { "valid" } else { "invalid" },
+        edition: report.edition,
         stage: record_stage_code(report.stage),
         election: people.election.as_ref().map(|(parameters, fingerprint)| Election {
             name: &parameters.name,
@@ -273,16 +284,13 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
                 reason: &cancelled.reason,
             }),
             losses: &checked.record.losses,
-            lost_votes: checked.record.lost_votes,
+            lost_votes: checked.record.lost_votes.as_ref().map(|votes| report.edition.show(votes)),
             envelopes: EnvelopeCounts::of(&checked.record.envelopes),
         },
-        participation: report
-            .participation
-            .as_ref()
-            .and_then(|participation| serde_json::to_value(participation).ok()),
-        items: list_items(checked),
+        participation: participation.ok(),
+        items: list_items(&checked.record),
         annulled: checked.record.annulled(),
-        rulings: checked.record.rulings.iter().map(ruling_object).collect(),
+        rulings: checked.record.rulings_as_written.iter().map(ruling_object).collect(),
         disclosure: checked.disclosure.as_ref(),
         warnings: list_sentences(checked, Level::Warning),
         notes: list_sentences(checked, Level::Note),
@@ -331,19 +339,6 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
     })
 }
 
-fn list_items(checked: &Checked) -> Option<Vec<ItemObject<'_>>> {
-    let annulled = checked.record.annulled();
-    let items = checked.record.decision.as_ref()?.items.iter().enumerate();
-    let objects = items.map(|(position, signed)| {
-        let is_annulled = annulled.contains(&position);
-        ItemObject {
-            item: signed.clone().in_force(is_annulled),
-            standing: ItemStanding::of(signed, is_annulled),
-        }
-    });
-    Some(objects.collect())
-}
-
 fn ruling_object(ruling: &Ruling) -> RulingObject<'_> {
     let Ruling { remedy, by, reason, time, superseded, .. } = ruling;
     RulingObject { remedy, by, reason, time: *time, supersedes: Digest::of(superseded.as_bytes()) }
@@ -368,6 +363,7 @@ fn list_receipts(given: &Given<'_>, checked: &Checked) -> Vec<KeptReceipt> {
             index,
             fate,
             by: by.flatten(),
+            area: ballot.and_then(|ballot| ballots::find_counted_area(&checked.record, ballot)),
             message: kept.outcome.as_ref().err().map(ToString::to_string),
             lost_by: kept.lost.as_ref().map(|(loss, _)| loss.index),
         });

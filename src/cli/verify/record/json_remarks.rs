@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use yepiao_election::certificate::{SecondTallyItem, Sentence};
+use yepiao_election::head_counts::Shown;
 use yepiao_election::log::opening::Maker;
 use yepiao_election::record::{AuditedRecord, Remarks, RulesSummary, VoteWindow};
 use yepiao_election::roll;
@@ -17,7 +18,7 @@ pub(super) struct RemarksObject<'r> {
     window: Option<WindowObject>,
     uncosigned: &'r [String],
     made_by: Option<Maker>,
-    levels: &'r BTreeMap<Identification, Weight>,
+    levels: Shown<'r, BTreeMap<Identification, Weight>>,
     second: Option<Second<'r>>,
 }
 
@@ -69,7 +70,7 @@ pub(super) fn remarks(record: &AuditedRecord) -> RemarksObject<'_> {
         }),
         uncosigned,
         made_by: report.opening.as_ref().map(|opening| opening.credentials.made_by),
-        levels,
+        levels: report.edition.show(levels),
         second: second.as_ref().map(|second| Second {
             silent: second.silent,
             items: second.items.iter().map(second_item).collect(),

@@ -3,11 +3,14 @@
 mod ballots;
 mod beside;
 mod disclosure;
+mod edition;
 mod human;
 mod json;
+mod json_items;
 mod json_remarks;
 mod kept;
 mod later;
+mod outcome;
 mod remarks;
 mod report;
 
@@ -25,17 +28,18 @@ use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::note::{MAX_NOTE, Note, NoteFault};
 use yepiao_election::log::receipt::{Receipt, ReceiptFault};
 use yepiao_election::record::{
-    AuditedRecord, ContinuedLog, LaterFault, Record, RecordComparison, audit, compare,
+    AuditedRecord, ContinuedLog, Edition, LaterFault, Record, RecordComparison, audit, compare,
 };
 
 use self::beside::{SidecarFiles, SidecarResults};
 use self::kept::{Agreement, KeptCheckpoint, KeptReceipt};
+use self::outcome::ShownResult;
 use super::Style;
 use super::input::{FileError, Input};
 use super::progress::Line;
 use super::subject::{Contents, Source, Subject};
 use crate::cli::files::{as_link, as_utf8};
-use crate::cli::terminal::print;
+use crate::cli::terminal::{print, shown};
 use crate::cli::vault::read_small;
 use crate::cli::{CommandError, Exit};
 
@@ -49,6 +53,24 @@ pub(in crate::cli) fn audited(
     line.of(record.size());
     let audited = audit(&record, &mut |progress| line.update(progress));
     Ok((record, audited))
+}
+
+/// Fails for a public record, which lacks the areas that trustees sign and decrypt.
+pub(in crate::cli) fn refuse_public_record(
+    path: &Path,
+    record: &AuditedRecord,
+    lang: Language,
+) -> Result<(), CommandError> {
+    if record.report.edition == Edition::Full {
+        return Ok(());
+    }
+
+    let text = lang.pick(
+        "这是公开档案，里面没有各票的面积，不能用来签名或开票。请从钥匙保管人的专用链接下载完整档案 full-record.zip，或者向负责人要",
+        "this is the public record, which lacks the areas that trustees must check. Download \
+         full-record.zip from your trustee's link, or ask the chair for it",
+    );
+    Err(CommandError(format!("{}: {text}", shown(path))))
 }
 
 /// The result of checking a receipt and an optional checkpoint against a record.
@@ -112,7 +134,12 @@ pub(super) struct Given<'p> {
 /// The results of all checks.
 pub(super) struct Checked {
     record: AuditedRecord,
+    /// The figures that reports show. They are public ones until [`Self::with_exact_areas`].
+    figures: Edition,
+    /// The disclosure with those figures.
     disclosure: Option<Disclosure>,
+    /// The later log entries, if they continue the log.
+    later_entries: Vec<String>,
     against: Option<RecordComparison>,
     checkpoint: Option<KeptCheckpoint>,
     later: Option<Result<ContinuedLog, LaterFault>>,
@@ -168,9 +195,38 @@ impl Checked {
         let receipts = receipts.iter().map(|note| KeptReceipt::compare(note, &record)).collect();
         let beside = beside_files.check(&record);
 
-        let valid_entries = if matches!(later, Some(Ok(_))) { since.as_slice() } else { &[] };
-        let disclosure = record.disclosure(valid_entries);
-        Ok(Self { record, disclosure, against, checkpoint, later, receipts, beside })
+        let later_entries = if matches!(later, Some(Ok(_))) { since } else { Vec::new() };
+        let (figures, disclosure) = if edition::is_restricted(&record) {
+            (Edition::Public, record.public_disclosure(&later_entries))
+        } else {
+            (record.report.edition, record.disclosure(&later_entries))
+        };
+        Ok(Self {
+            record,
+            figures,
+            disclosure,
+            later_entries,
+            against,
+            checkpoint,
+            later,
+            receipts,
+            beside,
+        })
+    }
+
+    /// Shows every area that the record has.
+    pub(super) fn with_exact_areas(self) -> Self {
+        let disclosure = self.record.disclosure(&self.later_entries);
+        Self { figures: self.record.report.edition, disclosure, ..self }
+    }
+
+    fn result(&self) -> Option<ShownResult<'_>> {
+        ShownResult::of(&self.record, self.figures)
+    }
+
+    /// Whether an outcome depends on areas that the record lacks.
+    fn has_attested_items(&self) -> bool {
+        self.result().is_some_and(|result| !result.attested.is_empty())
     }
 
     /// Whether every requested check passed.
@@ -252,20 +308,21 @@ pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Com
 /// Prints the results, and writes the one-page report to `sheet_path`.
 pub(super) fn report(
     given: &Given<'_>,
-    checked: &Checked,
+    checked: Checked,
     digest: Option<Digest>,
     sheet_path: Option<&Path>,
     style: Style,
     lang: Language,
 ) -> Result<Exit, CommandError> {
-    let sheet = report::build_sheet(checked, digest, lang);
+    let sheet = report::build_sheet(&checked, digest, lang);
     sheet_path.map(|path| sheet.save(path)).transpose()?;
 
+    let exit = if checked.holds() { Exit::Good } else { Exit::Invalid };
     let text = match style {
         Style::Brief => sheet.to_brief_text(),
-        Style::Full => human::report(given, checked, lang),
-        Style::Json => json::object(given, checked),
+        Style::Full => human::report(given, &checked, lang),
+        Style::Json => json::object(given, &checked.with_exact_areas()),
     };
     print(&text, lang)?;
-    Ok(if checked.holds() { Exit::Good } else { Exit::Invalid })
+    Ok(exit)
 }

@@ -6,14 +6,16 @@ use yepiao_election::record::{AuditedRecord, RecordReport, SecondTally};
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::{SquareMetres, Weight};
 
+use super::{Checked, edition};
 use crate::cli::terminal::{printable, wrap_hanging};
 use crate::cli::verify::human::TEXT;
 
 /// Renders all notes as a bulleted list, which may be empty.
-pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
+pub(super) fn remarks(checked: &Checked, lang: Language) -> String {
+    let record = &checked.record;
     let report = &record.report;
     let mut notes = Vec::new();
-    notes.extend(describe_secrecy(record, lang).map(str::to_owned));
+    notes.extend(edition::describe_secrecy(checked, lang).map(str::to_owned));
     notes.extend(describe_parking(report, lang));
     notes.extend(describe_assumed_rules(report, lang));
     notes.extend(
@@ -174,16 +176,6 @@ pub(super) const fn level_name(level: Identification, lang: Language) -> &'stati
             lang.pick("身份证号后四位", "by the last four digits of the ID number (weak)")
         }
     }
-}
-
-/// States what the record's totals may reveal about a secret ballot.
-fn describe_secrecy(record: &AuditedRecord, lang: Language) -> Option<&'static str> {
-    (!record.has_signed_ballots()).then_some(lang.pick(
-        "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
-        "Individual ballots are not published, but totals by area can reveal a household's \
-         choice, especially if few voters chose the same option or used the same method (paper \
-         or phone).",
-    ))
 }
 
 /// The note on assumed rules, shortened for the one-page report.

@@ -1,10 +1,7 @@
 //! The one-page report on a record.
 
-use std::collections::BTreeSet;
-
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
-use yepiao_election::certificate::{Decision, DecisionItem, OptionTotals};
 use yepiao_election::disclosure::{Level, Line};
 use yepiao_election::evidence::kept::Verdict;
 use yepiao_election::language::{Language, Text};
@@ -12,14 +9,15 @@ use yepiao_election::log::opening::Maker;
 use yepiao_election::outcome::{CommitteeVerdict, Majority};
 use yepiao_election::record::files::CERTIFICATE;
 use yepiao_election::record::{
-    AuditedRecord, RecordCheck, RecordCheckResult, RecordReport, RecordStage,
+    AuditedRecord, Edition, RecordCheck, RecordCheckResult, RecordFormat, RecordReport, RecordStage,
 };
 
 use super::kept::Agreement;
-use super::{Checked, disclosure, human, remarks};
+use super::outcome::{Outcome, ShownItem, ShownResult};
+use super::{Checked, disclosure, edition, human, remarks};
 use crate::cli::terminal::printable;
 use crate::cli::text::{Chinese as _, record_check};
-use crate::cli::verify::figures::{Row, describe_electorate};
+use crate::cli::verify::figures::{Figure, Row, describe_electorate};
 use crate::cli::verify::sheet::{
     Code, FILE_CODE_ADVICE, Finding, Sheet, format_time, name_verdict, shorten,
 };
@@ -57,7 +55,6 @@ const LIMITS: [Text<[&str; 2]>; 4] = [
 /// Builds the report. `digest` is the hash of the whole record file.
 pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Language) -> Sheet {
     let report = &checked.record.report;
-    let people = &report.archives.people;
     let verdict = match checked.agreement() {
         _ if !report.is_valid() => Verdict::Invalid,
         Agreement::Confirmed | Agreement::Superseded => Verdict::Valid,
@@ -65,6 +62,9 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         Agreement::Contradicted => Verdict::Invalid,
     };
     let headline = match (verdict, report.stage) {
+        (Verdict::Valid, RecordStage::Counted) if checked.has_attested_items() => {
+            ["检查全部通过，人数与档案一致", "Every check passed, and the head count agrees"]
+        }
         (Verdict::Valid, RecordStage::Counted) => {
             ["检查全部通过，重算结果与档案一致", "Every check passed, and the recount agrees"]
         }
@@ -90,6 +90,13 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         human::conclude(checked, lang)
     };
 
+    let caveat = match edition::name(&checked.record, lang) {
+        Some(name) => {
+            lang.select([format!("这是{name}。{caveat}"), format!("This is the {name}. {caveat}")])
+        }
+        None => caveat,
+    };
+
     // The file is valid, but a green tick would endorse its result too.
     let (verdict, headline) = match (verdict, disclosure::find_reservation(checked)) {
         (Verdict::Valid, Some(reservation)) => (Verdict::Incomplete, reservation),
@@ -97,17 +104,21 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     };
 
     let valid_record = report.is_valid().then_some(&checked.record);
-    let decision = valid_record.and_then(|record| record.decision.as_ref());
-    let majorities = decision.map(|decision| describe_majorities(decision, lang));
+    let result = valid_record.and_then(|_| checked.result());
+    let result = result.as_ref();
     let levels = valid_record.and_then(|record| remarks::levels(record, lang));
 
     let select = |is_wanted: fn(&Line) -> bool| {
         valid_record.map(|_| disclosure::list_lines(checked, lang, is_wanted)).unwrap_or_default()
     };
     let mut notes = select(|line| line.level == Level::Note);
-    notes.extend(majorities);
+    notes.extend(result.map(|result| describe_majorities(result, lang)));
+    notes.extend(result.and_then(|result| describe_attested(result, lang)));
     notes.extend(select(|line| line.with_figures));
     notes.extend(levels);
+    if result.is_some() && report.format == RecordFormat::TwoEditions {
+        notes.extend(edition::describe_secrecy(checked, lang).map(str::to_owned));
+    }
 
     let mut printed_notes = select(|line| line.level == Level::Fact && !line.with_figures);
     printed_notes
@@ -120,7 +131,9 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     let [own_vote_zh, own_vote_en] = own_vote;
     Sheet {
         lang,
-        subject: people
+        subject: report
+            .archives
+            .people
             .election
             .as_ref()
             .map(|(parameters, _)| shorten(&parameters.name))
@@ -132,13 +145,15 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         warnings: select(|line| line.level == Level::Warning),
         findings: list_groups(report, lang),
         kept: human::list_given(checked, lang),
-        electorate: decision.map_or_else(String::new, |decision| {
-            describe_electorate(&decision.extent, decision.participation.entitled, lang)
-        }),
-        rows_heading: lang.pick("重算的结果", "Recounted result"),
-        rows: decision
-            .map(|decision| list_rows(decision, &checked.record.annulled(), lang))
+        electorate: result
+            .map(|result| describe_electorate(result.extent, result.entitled, lang))
             .unwrap_or_default(),
+        rows_heading: if checked.has_attested_items() {
+            lang.pick("表决结果（人数已重算）", "Result, with recounted head counts")
+        } else {
+            lang.pick("重算的结果", "Recounted result")
+        },
+        rows: result.map(|result| list_rows(result, lang)).unwrap_or_default(),
         notes,
         printed_notes,
         limits: [[["是否本人投票", own_vote_zh], ["Who voted", own_vote_en]]]
@@ -151,7 +166,11 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
             Code::from_digest(lang.pick("结果校验码", "Result code"), *digest, advice)
         }),
         commands,
-        file_name: "record.zip",
+        file_name: if edition::is_restricted(&checked.record) {
+            "full-record.zip"
+        } else {
+            "record.zip"
+        },
     }
 }
 
@@ -240,10 +259,17 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
         (
             RecordCheck::Closing..=RecordCheck::Certificate,
             lang.pick("计票", "Count"),
-            lang.pick(
-                "解密证明和签名有效；人数、面积按民法典第二百七十八条重算。",
-                "Proofs and signatures are valid; people and area were recounted.",
-            ),
+            match report.edition {
+                Edition::Full => lang.pick(
+                    "解密证明和签名有效；人数、面积按民法典第二百七十八条重算。",
+                    "Proofs and signatures are valid; people and area were recounted.",
+                ),
+                Edition::Public => lang.pick(
+                    "解密证明和签名有效；人数已重算，与面积的结论不矛盾。",
+                    "Proofs and signatures are valid; people were recounted, and fit the verdict \
+                     on area.",
+                ),
+            },
         ),
     ];
 
@@ -292,18 +318,30 @@ fn describe_period(report: &RecordReport, lang: Language) -> Option<String> {
     Some(lang.select([format!("{from} 至 {until} 投票"), format!("Voting from {from} to {until}")]))
 }
 
-fn describe_majorities(decision: &Decision, lang: Language) -> String {
-    let is_special = |item: &DecisionItem| match item {
-        DecisionItem::Committee(_) => false,
-        DecisionItem::Matter(result) => result.majority == Majority::Special,
-        DecisionItem::Choice(result) => result.majority == Majority::Special,
+/// Lists item numbers, given their positions.
+fn list_numbers(positions: impl Iterator<Item = usize>, lang: Language) -> String {
+    let numbers: Vec<String> =
+        positions.map(|position| position.saturating_add(1).to_string()).collect();
+    numbers.join(lang.pick("、", ", "))
+}
+
+fn describe_attested(result: &ShownResult<'_>, lang: Language) -> Option<String> {
+    let numbers = list_numbers(result.attested.iter().copied(), lang);
+    let [zh, en] = edition::ATTESTED;
+    let noun = if result.attested.len() > 1 { "Items" } else { "Item" };
+    (!numbers.is_empty())
+        .then(|| lang.select([format!("第 {numbers} 项：{zh}"), format!("{noun} {numbers}: {en}")]))
+}
+
+fn describe_majorities(result: &ShownResult<'_>, lang: Language) -> String {
+    let is_special = |item: &ShownItem<'_>| match item.outcome {
+        Outcome::Election { .. } => false,
+        Outcome::Proposal { majority, .. } | Outcome::Choice { majority, .. } => {
+            majority == Majority::Special
+        }
     };
-    let special: Vec<String> = (1_usize..)
-        .zip(&decision.items)
-        .filter(|(_, item)| is_special(item))
-        .map(|(number, _)| number.to_string())
-        .collect();
-    let special = special.join(lang.pick("、", ", "));
+    let special = result.items.iter().enumerate().filter(|(_, item)| is_special(item));
+    let special = list_numbers(special.map(|(position, _)| position), lang);
 
     let mut text = if special.is_empty() {
         let text = lang.pick(
@@ -317,7 +355,7 @@ fn describe_majorities(decision: &Decision, lang: Language) -> String {
             format!("Percentages are based on turnout: item {special} needs three quarters, and the rest need more than half."),
         ])
     };
-    if decision.items.iter().any(|item| !matches!(item, DecisionItem::Matter(_))) {
+    if result.items.iter().any(|item| !matches!(item.outcome, Outcome::Proposal { .. })) {
         text.push_str(lang.pick(
             "落选的候选人、选项未全部列出。",
             " Losing candidates and options may be omitted.",
@@ -326,70 +364,58 @@ fn describe_majorities(decision: &Decision, lang: Language) -> String {
     text
 }
 
-fn list_rows(decision: &Decision, annulled: &BTreeSet<usize>, lang: Language) -> Vec<Row> {
-    let turnout = decision.participation;
-    let mut rows = vec![Row::for_turnout(turnout.took_part, turnout.entitled, lang)];
-    for (position, item) in decision.items.iter().enumerate() {
+fn list_rows(result: &ShownResult<'_>, lang: Language) -> Vec<Row> {
+    let mut rows = vec![Row::for_turnout(result.took_part, result.entitled, lang)];
+    for (position, item) in result.items.iter().enumerate() {
         let number = position.saturating_add(1);
-        let took_part = match item {
-            DecisionItem::Committee(result) => result.readings.by_rule.took_part,
-            DecisionItem::Matter(result) => result.readings.by_rule.took_part,
-            DecisionItem::Choice(result) => result.readings.by_rule.took_part,
+        let (options, conclusion) = choose_options(item, lang);
+        let conclusion = if result.annulled.contains(&position) {
+            lang.pick("已撤销", "annulled")
+        } else {
+            conclusion
         };
 
-        for (index, (option, conclusion)) in choose_options(item, lang).into_iter().enumerate() {
+        for (index, (name, votes)) in options.into_iter().enumerate() {
             // After a proposal's title, a bare "in favour" would read as the outcome.
-            let label = if matches!(item, DecisionItem::Matter(_)) {
+            let label = if matches!(item.outcome, Outcome::Proposal { .. }) {
                 lang.pick("同意票数", "votes in favour").to_owned()
             } else {
-                shorten(&human::answer(item, &option.name, lang))
+                shorten(&item.name_answer(name, lang))
             };
-            let conclusion = if annulled.contains(&position) {
-                lang.pick("已撤销", "annulled")
-            } else {
-                conclusion
-            };
-            let row = Row { conclusion, ..Row::new(&label, option.both, Some(took_part)) };
-            rows.push(row.in_item(number, (index == 0).then(|| item.title())));
+            let row = Row { conclusion, ..Row::new(&label, votes, Some(item.took_part)) };
+            rows.push(row.in_item(number, (index == 0).then_some(item.title)));
         }
     }
     rows
 }
 
-/// Selects the options that determine an item's result, each with its outcome.
-fn choose_options(item: &DecisionItem, lang: Language) -> Vec<(&OptionTotals, &'static str)> {
-    let options = item.options();
-    let find_leader = |count: usize| {
-        options.iter().take(count).max_by_key(|option| (option.both.people, option.both.area))
-    };
-    let (option, conclusion) = match item {
+/// Selects the options that determine an item's result, and names their outcome.
+fn choose_options<'r>(
+    item: &ShownItem<'r>,
+    lang: Language,
+) -> (Vec<(&'r str, Figure)>, &'static str) {
+    let options = &item.options;
+    let find_leader =
+        |count: usize| options.iter().take(count).max_by_key(|(_, votes)| votes.size());
+    let (option, conclusion) = match item.outcome {
         // Without enough members there is no committee, so even a majority gives nobody a seat.
-        DecisionItem::Committee(result)
-            if result.readings.by_rule.verdict == CommitteeVerdict::TooFewElected =>
-        {
+        Outcome::Election { verdict: CommitteeVerdict::TooFewElected, .. } => {
             (find_leader(options.len()), lang.pick("未能产生", "no committee"))
         }
-        DecisionItem::Committee(result) if !result.elected.is_empty() => {
-            let elected =
-                result.elected.iter().filter_map(|candidate| options.get(candidate.position));
-            return elected.map(|option| (option, lang.pick("当选", "elected"))).collect();
-        }
-        DecisionItem::Committee(_) => {
+        Outcome::Election { elected: [], .. } => {
             (find_leader(options.len()), lang.pick("无人当选", "nobody is elected"))
         }
-        DecisionItem::Matter(result) => {
-            (options.first(), name_verdict(result.readings.by_rule.verdict, lang))
+        Outcome::Election { elected, .. } => {
+            let elected = elected.iter().filter_map(|candidate| options.get(candidate.position));
+            return (elected.copied().collect(), lang.pick("当选", "elected"));
         }
-        DecisionItem::Choice(result) => {
-            let reading = &result.readings.by_rule;
-            let winner = reading.winner.and_then(|winner| options.get(winner));
-            (
-                winner.or_else(|| find_leader(reading.approvals.len())),
-                name_verdict(reading.verdict, lang),
-            )
+        Outcome::Proposal { verdict, .. } => (options.first(), name_verdict(verdict, lang)),
+        Outcome::Choice { verdict, winner, offers, .. } => {
+            let winner = winner.and_then(|winner| options.get(winner));
+            (winner.or_else(|| find_leader(offers)), name_verdict(verdict, lang))
         }
     };
-    option.map(|option| (option, conclusion)).into_iter().collect()
+    (option.into_iter().copied().collect(), conclusion)
 }
 
 fn list_codes(report: &RecordReport, digest: Option<Digest>, lang: Language) -> Vec<Code> {
@@ -404,8 +430,7 @@ fn list_codes(report: &RecordReport, digest: Option<Digest>, lang: Language) -> 
     let to_code = |(name, digest, advice): (Text, Option<Digest>, Text)| {
         Some(Code::from_digest(lang.select(name), digest?, lang.select(advice)))
     };
-    let people = &report.archives.people;
-    let election = people.election.as_ref().map(|(_, fingerprint)| Code {
+    let election = report.archives.people.election.as_ref().map(|(_, fingerprint)| Code {
         name: lang.pick("选举校验码", "Fingerprint"),
         value: fingerprint.clone(),
         advice: "",

@@ -1,0 +1,65 @@
+//! Decides which areas a report shows, and says which edition of a record was checked.
+
+use yepiao_election::language::{Language, Text};
+use yepiao_election::package::Secrecy;
+use yepiao_election::record::{AuditedRecord, Edition, RecordFormat};
+
+use super::Checked;
+
+/// What a public record shows about an item whose head counts leave the outcome open.
+pub(super) const ATTESTED: Text = [
+    "人数已核对。面积是否过半及按面积的排名，须用完整档案核对。",
+    "The head count is verified. Checking the area majority and ranking needs the full record.",
+];
+
+/// Whether the record has exact areas that its poll does not publish.
+pub(super) fn is_restricted(record: &AuditedRecord) -> bool {
+    record.report.format == RecordFormat::TwoEditions
+        && record.report.edition == Edition::Full
+        && is_secret(record)
+}
+
+/// A package before version 3 does not say, but the log's facts do.
+fn is_secret(record: &AuditedRecord) -> bool {
+    let announced = record.agenda.as_ref().and_then(|agenda| agenda.ballot);
+    announced.map_or(!record.has_signed_ballots(), |ballot| ballot == Secrecy::Secret)
+}
+
+/// Returns `None` for older formats, which have only one edition.
+pub(super) fn name(record: &AuditedRecord, lang: Language) -> Option<&'static str> {
+    let name = match record.report.edition {
+        Edition::Public => lang.pick("公开档案", "public record"),
+        Edition::Full => lang.pick("完整档案", "full record"),
+    };
+    (record.report.format == RecordFormat::TwoEditions).then_some(name)
+}
+
+/// Says which areas the report has, and what they can reveal about a secret ballot.
+pub(super) fn describe_secrecy(checked: &Checked, lang: Language) -> Option<&'static str> {
+    let record = &checked.record;
+    let text = match (record.report.format, record.report.edition, checked.figures) {
+        (_, Edition::Public, _) => [
+            "为防止推算出各户的选择，不公布各选项的精确面积，只列按人数推算的范围。有疑问的，可以请街道或钥匙保管人核对。",
+            "Exact areas are not published, because they could reveal a household's choice. The \
+             ranges follow from the head counts. The subdistrict office or a trustee can check the \
+             areas for you.",
+        ],
+        _ if !is_secret(record) => return None,
+        (RecordFormat::TwoEditions, Edition::Full, Edition::Public) => [
+            "核对用的是精确面积。为防止推算出各户的选择，这里只列按人数推算的范围（加 --exact 可看精确面积）。完整档案不要转发。",
+            "The exact areas were checked, but only ranges are shown, so as not to reveal a \
+             household's choice (--exact shows them). Do not forward the full record.",
+        ],
+        (RecordFormat::TwoEditions, Edition::Full, Edition::Full) => [
+            "这份报告有精确面积，可能推算出个别住户的选择：不得张贴，不要转发。",
+            "Do not post or forward this report. Its exact areas can reveal a household's choice.",
+        ],
+        (RecordFormat::Single, Edition::Full, _) => [
+            "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
+            "Individual ballots are not published, but totals by area can reveal a household's \
+             choice, especially if few voters chose the same option or used the same method (paper \
+             or phone).",
+        ],
+    };
+    Some(lang.select(text))
+}
