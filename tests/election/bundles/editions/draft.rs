@@ -85,6 +85,17 @@ impl<'w> Draft<'w> {
         Self::with_statements(scenario, Some(facts), turnout)
     }
 
+    /// Logs `facts` before the tally sheet, and `later` ones after the count.
+    pub(super) fn with_later_facts(mut scenario: Scenario<'w>, facts: Facts, later: Facts) -> Self {
+        let turnout = Digest::of(&count_turnout(&scenario).to_bytes().unwrap());
+        let (entry, exact) = Publisher::new(&key(3), &key(4)).facts(&later, turnout).unwrap();
+        scenario.entries.push((END + 3_100_000, entry));
+
+        let mut draft = Self { latest: later, ..Self::with_facts(scenario, facts) };
+        draft.documents.push(exact);
+        draft
+    }
+
     /// Logs the `facts` and the digest of the `turnout` just before the tally sheet.
     pub(super) fn with_statements(
         mut scenario: Scenario<'w>,

@@ -21,6 +21,7 @@ use crate::bundles::agendas::{ELECTION_CHOICES, election};
 use crate::bundles::entries::with_facts;
 use crate::bundles::scenario::{Bundle, Scenario, failed_checks};
 use crate::bundles::world::{AREAS, END, Setup, World, key};
+use crate::disclosure_samples::short_notice;
 
 #[track_caller]
 fn assert_fails(case: &str, bundle: &Bundle, expected: [&[&str]; 2]) {
@@ -230,6 +231,24 @@ fn a_supplement_cannot_drop_an_early_end() {
     for older in zip_editions(&late.publish()) {
         let [older, newer] = [&older, &dropped].map(|zip| Record::open(Cursor::new(zip)).unwrap());
         assert_eq!(compare(&older, &newer, &hashes).unwrap(), RecordComparison::Withdrawn);
+    }
+}
+
+#[test]
+fn a_later_entry_cannot_clear_what_the_trustees_signed() {
+    let world = proposal();
+    let mut signed = Facts {
+        periods: vec![short_notice()],
+        early_end: Some(EarlyEnd { confirmed: END - 3_600_000, reopened: false }),
+        ..Facts::default()
+    };
+    signed.add(Doubt::Rejected, Weight { people: 1, area: AREAS[7] });
+    let draft = Draft::with_later_facts(landslide(&world), signed.clone(), Facts::default());
+
+    for audited in audit_editions("facts-cleared-later", &draft.publish()) {
+        let facts = audited.disclosure(&[]).unwrap().facts;
+        assert_eq!((facts.early_end, &facts.periods), (signed.early_end, &signed.periods));
+        assert_eq!(facts.doubts[&Doubt::Rejected].people, 1);
     }
 }
 
