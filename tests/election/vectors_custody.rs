@@ -18,7 +18,7 @@ use yepiao::election::log::opening::Opening;
 use yepiao::election::parameters::{Election, Parameters, Question};
 use yepiao::election::participants::custody::{Contribution, Custody, DecryptFault};
 use yepiao::election::participants::registrar::{PrivateList, Voters};
-use yepiao::election::record::ToDecrypt;
+use yepiao::election::record::{RecordFormat, ToDecrypt};
 use yepiao::election::trustees::Trustees;
 use yepiao::election::{jcs, json};
 
@@ -83,7 +83,16 @@ fn poll(custody: &Custody) -> ToDecrypt {
         Opening::parse(file("log-v1.json")["opening"]["text"].as_str().unwrap().as_bytes())
             .unwrap();
     let tallies = [sum([3, 1, 0]), sum([26_700, 8_900, 0])];
-    ToDecrypt { opening, election, trustees, trustees_json, statement, tallies, closing: None }
+    ToDecrypt {
+        format: RecordFormat::Single,
+        opening,
+        election,
+        trustees,
+        trustees_json,
+        statement,
+        tallies,
+        closing: None,
+    }
 }
 
 #[test]
