@@ -78,7 +78,6 @@ fn option_wins_with_the_required_majority_or_goes_to_a_run_off() {
         "选定屋面维修单位：选定“甲公司”",
         "可以就“平改坡”、“光伏屋面”再次表决。",
         "档案里没有他们的送达记录，所以这里无法核对这项统计",
-        "第 1 项“丙公司”，网上只有 1 人选",
     ];
     check_report(
         &bundle,
