@@ -41,8 +41,8 @@ export const EDITION_TEXTS = {
     "Exact areas are not published, because they could reveal a household's choice. The subdistrict office or a trustee can check them for you.",
   ),
   whyRangesAfterCheck: bilingual(
-    '精确面积已经核对。为防止推算出各户的选择，这里只写按人数算出的范围。',
-    "The exact areas were checked. They could reveal a household's choice, so this report shows only the ranges that the head counts imply.",
+    '精确面积已经核对，与上面的结论一致。为防止推算出各户的选择，这里只写按人数算出的范围。',
+    "The exact areas were checked, and give these outcomes. They could reveal a household's choice, so this report shows only the ranges that the head counts imply.",
   ),
   doNotPost: bilingual(
     '含精确面积，可能推算出个别住户的选择，不得张贴或转发。',

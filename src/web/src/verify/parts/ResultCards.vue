@@ -8,6 +8,7 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { meaningOf, tagOf } from '../../public/result/verdict.ts';
 import { EDITION_TEXTS, hasPrivateAreas, toVotes } from '../edition.ts';
 import { listOffers, outcomeOf, rankCandidates } from '../outcome.ts';
+import { joinSentences } from '../sheet/sheet.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { RecordView } from '../work/messages.ts';
 import MajorityBars from './MajorityBars.vue';
@@ -34,6 +35,8 @@ const matters = computed(() =>
       : [],
   ),
 );
+
+const RANGES = joinSentences([EDITION_TEXTS.range, EDITION_TEXTS.whyRanges]);
 
 const describeSeats = (seats: number): Bilingual =>
   bilingual(
@@ -96,6 +99,6 @@ const describeMajority = (isSpecial: boolean): Bilingual =>
       </div>
     </div>
   </section>
-  <p v-if="report.edition === 'public'" class="hint">{{ t(EDITION_TEXTS.range) }} {{ t(EDITION_TEXTS.whyRanges) }}</p>
+  <p v-if="report.edition === 'public'" class="hint">{{ t(RANGES) }}</p>
   <p v-else-if="hasPrivateAreas(report)" class="hint">{{ t(EDITION_TEXTS.doNotPost) }}</p>
 </template>

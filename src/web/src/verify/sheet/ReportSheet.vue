@@ -27,7 +27,9 @@ const TEXTS = {
   checkedAt: bilingual(`${now.zh} 核验`, `Checked on ${now.en}`),
   demo: bilingual('【演示，不算数】', '[Demo, not valid]'),
   area: bilingual('面积（㎡）', 'Area (m²)'),
-  again: bilingual('任何人都能重做', 'Anyone can repeat this check'),
+  again: sheet.isFilePrivate
+    ? bilingual('有完整档案就能重做', 'Anyone with the full record can repeat this check')
+    : bilingual('任何人都能重做', 'Anyone can repeat this check'),
   open: isSingleFile
     ? bilingual('用业票的检查页打开这个文件；技术人员也可运行', 'Open the file with Yepiao’s verification page, or run')
     : bilingual(
@@ -45,10 +47,12 @@ const TEXTS = {
   signature: bilingual('核验人签名', 'Signature'),
   date: bilingual('日期', 'Date'),
   maker: bilingual(`业票 ${VERSION}，在核验人的设备上算出`, `Yepiao ${VERSION}, run on the reviewer's own device`),
-  standing: bilingual(
-    '不是公证书或鉴定意见，请连同文件提交',
-    'Not notarised or an expert opinion. Submit it with the file',
-  ),
+  standing: sheet.isFilePrivate
+    ? bilingual(
+        '不是公证书或鉴定意见。完整档案不要转发',
+        'Not notarised or an expert opinion. Do not pass on the full record',
+      )
+    : bilingual('不是公证书或鉴定意见，请连同文件提交', 'Not notarised or an expert opinion. Submit it with the file'),
 };
 const hasVerdicts = computed(() => sheet.result?.figures.some(({ verdict }) => verdict));
 const link = computed(() => `${location.origin}/verify${sheet.query}`);
@@ -59,7 +63,7 @@ const titles = computed(() => [
   ...(sheet.result ? [sheet.result.title] : []),
   SHEET_TEXTS.limits,
   SHEET_TEXTS.codes,
-  sheet.repeat ?? TEXTS.again,
+  TEXTS.again,
 ]);
 
 function numberTitle(title: Bilingual): string {
@@ -149,7 +153,7 @@ onMounted(() => requestAnimationFrame(fitToPage));
     <div class="closing">
       <QrCode v-if="!isSingleFile && hasPublicAddress()" :text="link" :label="link" />
       <div class="grow">
-        <h3>{{ numberTitle(sheet.repeat ?? TEXTS.again) }}</h3>
+        <h3>{{ numberTitle(TEXTS.again) }}</h3>
         <p>{{ t(TEXTS.open) }} <code>yepiao verify {{ sheet.file }}</code></p>
         <p v-if="sheet.expiry">{{ t(sheet.expiry) }}</p>
         <p>

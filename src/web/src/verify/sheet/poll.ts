@@ -347,9 +347,7 @@ export function describePoll(
     limits: listLimits(report, held),
     codes: listCodes(opened),
     file: isPrivate ? 'full-record.zip' : 'record.zip',
-    repeat: isPrivate
-      ? bilingual('有完整档案就能重做', 'Anyone with the full record can repeat this check')
-      : undefined,
+    isFilePrivate: isPrivate,
     query: parameters ? `?poll=${encodeURIComponent(parameters.uuid)}` : '',
     expiry: isPrivate
       ? bilingual(

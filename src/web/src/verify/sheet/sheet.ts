@@ -57,8 +57,8 @@ export interface Sheet {
   readonly file: string;
   /** The query string for `/verify` that downloads the file again. */
   readonly query: string;
-  /** Replaces the heading that says that anyone can repeat the check. */
-  readonly repeat?: Bilingual | undefined;
+  /** Whether the file must not be passed on with the report. */
+  readonly isFilePrivate?: boolean;
   /** A note on when the download expires. */
   readonly expiry?: Bilingual;
 }
