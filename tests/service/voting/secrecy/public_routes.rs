@@ -122,7 +122,8 @@ impl Visitor<'_, '_> {
         assert!(page["next"].is_null(), "{page}");
 
         let items = page["items"].as_array().unwrap().iter();
-        items.map(|item| text(&item[field]).to_owned()).chain([ABSENT.to_owned()]).collect()
+        let values = items.filter_map(|item| item[field].as_str());
+        values.chain([ABSENT]).map(str::to_owned).collect()
     }
 }
 
