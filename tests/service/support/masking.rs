@@ -10,8 +10,8 @@ use crate::support::exports::unzip;
 const MASK: &str = "▒";
 /// Every id is at least this long. No area or percentage is.
 const MIN_RANDOM_LEN: usize = 20;
-/// Printouts show digests in groups of this many hexadecimal digits.
-const DIGEST_GROUP_LEN: usize = 8;
+/// The length of a nomination's id, and of each group of digits in a printed digest.
+const SHORT_CODE_LEN: usize = 8;
 
 /// Returns the name and masked text of each file in a download.
 pub(crate) fn unpack(name: &str, bytes: &[u8]) -> Vec<(String, String)> {
@@ -23,7 +23,8 @@ pub(crate) fn unpack(name: &str, bytes: &[u8]) -> Vec<(String, String)> {
     let is_belenios_archive = bytes.starts_with(b"BELENIOS");
     let text =
         if is_belenios_archive { untar(bytes) } else { String::from_utf8_lossy(bytes).into() };
-    vec![(name.to_owned(), mask_random_words(&open_signed_documents(&mask_qr_codes(&text))))]
+    let text = open_signed_documents(&mask_qr_codes(&text));
+    vec![(name.to_owned(), mask_fingerprints(&mask_random_words(&text)))]
 }
 
 /// Joins an archive's files. Its headers only repeat their digests and lengths.
@@ -64,9 +65,18 @@ fn mask_random_words(text: &str) -> String {
     let is_part = |c: char| c.is_ascii_alphanumeric() || "+/-_".contains(c);
     replace_words(text, is_part, |word| {
         let is_name = !word.contains(|c: char| c.is_ascii_digit() || c.is_ascii_uppercase());
-        let is_digest_group =
-            word.len() == DIGEST_GROUP_LEN && word.chars().all(|c| c.is_ascii_hexdigit());
-        (word.len() >= MIN_RANDOM_LEN && !is_name || is_digest_group).then(|| MASK.to_owned())
+        let is_short_code = word.len() == SHORT_CODE_LEN
+            && (word.chars().all(|c| c.is_ascii_hexdigit())
+                || word.chars().all(|c| c.is_ascii_digit() || c.is_ascii_uppercase()));
+        (word.len() >= MIN_RANDOM_LEN && !is_name || is_short_code).then(|| MASK.to_owned())
+    })
+}
+
+/// A key's fingerprint has five groups of four hexadecimal digits.
+fn mask_fingerprints(text: &str) -> String {
+    let is_part = |c: char| c == ' ' || c.is_ascii_hexdigit();
+    replace_words(text, is_part, |groups| {
+        groups.split_whitespace().map(str::len).eq([4; 5]).then(|| MASK.to_owned())
     })
 }
 

@@ -105,7 +105,7 @@ impl Visitor<'_, '_> {
             ("voters", "number") => {
                 self.open.voters.iter().map(|voter| voter.number.to_string()).collect()
             }
-            ("receipts", "tracker") => vec![self.tracker.to_owned()],
+            ("receipts", "tracker") => vec![self.tracker.replace('+', "-").replace('/', "_")],
             ("trackers", "code") => vec![short_code(self.tracker)],
             ("annexes", "sha256")
             | ("photos", "photo")

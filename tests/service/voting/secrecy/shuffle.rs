@@ -132,8 +132,16 @@ impl<'s> Run<'s> {
         weight(u64::try_from(areas.len()).unwrap(), areas.iter().sum())
     }
 
-    /// Returns the totals of a teller who reads these papers as votes against.
-    fn count_papers(&self, against: &[usize]) -> Value {
+    /// Has two people count the papers, and read these ones as votes against.
+    fn count_papers(&self, counters: [&Person<'_>; 2], against: &[usize]) {
+        for counter in counters {
+            self.pause();
+            self.desk.open.enter_totals(counter, &self.add_up_papers(against)).ok(200);
+        }
+        self.desk.open.seal_sheet(counters);
+    }
+
+    fn add_up_papers(&self, against: &[usize]) -> Value {
         let question = |options: Vec<Value>| {
             json!({
                 "options": options,
@@ -156,9 +164,13 @@ impl<'s> Run<'s> {
         })
     }
 
+    /// Acts of the same instant would be listed in the order of their random ids.
+    fn pause(&self) {
+        self.desk.server.wait(1);
+    }
+
     fn post_result_notice(&self) {
-        // Notices of the same instant would be listed in the order of their random ids.
-        self.desk.server.wait(60);
+        self.pause();
         let Announced { chair, path, .. } = &self.desk.open.poll;
         record_posting(chair, &freeze_notice(chair, path, "result"));
     }
@@ -171,7 +183,7 @@ impl<'s> Run<'s> {
 
         let members = sign_in_members(server);
         open.rule(members.each_ref(), &recount());
-        open.count_papers([&tellers[0], &members[0]], &self.count_papers(&[MISCOUNTED]));
+        self.count_papers([&tellers[0], &members[0]], &[MISCOUNTED]);
     }
 
     /// Signs in the owner of the first home, who has another ballot and channel in each poll.
@@ -209,7 +221,7 @@ impl<'s> Run<'s> {
         let secret = run.sign_in_owner();
         run.look("closed", &secret);
 
-        run.desk.open.count_papers(run.desk.tellers.each_ref(), &run.count_papers(&[]));
+        run.count_papers(run.desk.tellers.each_ref(), &[]);
         run.desk.open.count_comes_to("signing");
         run.look("signing", &secret);
 
@@ -247,7 +259,8 @@ impl<'s> Run<'s> {
             (format!("final: {poll}/result original#0 -> 200"), "second_tally"),
             (format!("final: {poll}/result original#1 -> 200"), "superseded_by"),
             (format!("final: {poll}/record original#0 -> 200 rulings.jsonl"), "unrecorded"),
-            (format!("final: {poll}/certificate.jws original#0 -> 200"), "area_range"),
+            (format!("final: {poll}/certificate.jws original#0 exact#0 -> 200"), "area_range"),
+            (format!("final: {poll}/receipts/{{tracker}} -> 200"), "receipt"),
             (format!("final: {poll}/objections -> 200"), "disputed"),
             (format!("final: {poll}/log/entries -> 200"), "unreturned"),
             (format!("signing: {poll}/record original#0 -> 200 paper.json"), "blank"),
