@@ -149,7 +149,7 @@ fn the_announcement_orders_options_by_a_reproducible_draw(server: &Server) {
         (&view["items"][0]["offers"], &package["items"][0]["offers"]),
         (&expected, &expected)
     );
-    assert_eq!(package["version"], 2);
+    assert_eq!(package["version"], 3);
 
     // The poll has no election, so no task or notice mentions candidates.
     for path in [format!("{}/road", poll.path), "/api/v1/work".to_owned()] {

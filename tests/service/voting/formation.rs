@@ -1,4 +1,4 @@
-//! Whole elections in which eight candidates win, under rule sets of both schemas.
+//! Whole elections in which eight candidates win, under different rules for forming a committee.
 
 use std::path::{Path, PathBuf};
 
@@ -67,7 +67,7 @@ fn publish_candidates<'s>(server: &'s Server, poll: &Announced<'s>) {
     poll.step("publish-candidates", &json!({ "rule": "strokes" }));
 }
 
-/// Returns the path of the record, which has passed `yepiao verify` and `belenios-tool`.
+/// Returns the path of the full record, which has passed `yepiao verify` and `belenios-tool`.
 fn hold_election(server: &Server, place: &str, seats: u16, changes: &[Value]) -> PathBuf {
     let mut poll = publish_roll(server, place, seats, changes);
     poll.wait(server, 16 * DAY);
@@ -87,7 +87,7 @@ fn hold_election(server: &Server, place: &str, seats: u16, changes: &[Value]) ->
     open.result();
 
     let record = server.folder().join("record.zip");
-    std::fs::write(&record, server.get(&open.path("record")).bytes).unwrap();
+    std::fs::write(&record, open.download_full_record()).unwrap();
     record
 }
 
@@ -111,7 +111,7 @@ fn eight_of_nine_form_a_committee_by_default(server: &Server) {
     assert_committee(&verify(&record), 5, "seats_empty");
 }
 
-fn over_half_of_nine_needs_no_new_schema(server: &Server) {
+fn over_half_of_nine_is_five(server: &Server) {
     let record = hold_election(server, "zhejiang-hangzhou", 9, &[]);
 
     assert_committee(&verify(&record), 5, "seats_empty");
@@ -206,7 +206,7 @@ stories!(
     a_renewal_keeps_more_than_eleven_seats,
     a_by_election_may_enlarge_a_committee_to_the_local_maximum,
     eight_of_nine_form_a_committee_by_default,
-    over_half_of_nine_needs_no_new_schema,
+    over_half_of_nine_is_five,
     over_half_of_eleven_is_six,
     eight_of_nine_form_no_committee_if_all_seats_are_needed,
     a_new_poll_is_offered_the_seats_of_its_place

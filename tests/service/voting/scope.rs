@@ -422,14 +422,6 @@ fn a_single_building_can_approve_and_pay_for_a_roof_repair(server: &Server) {
         );
     }
 
-    let mut record =
-        zip::ZipArchive::new(Cursor::new(get_public(server, poll, "record").bytes)).unwrap();
-    assert!(
-        std::io::read_to_string(record.by_name("README.zh.txt").unwrap())
-            .unwrap()
-            .starts_with("请用新版的业票核对")
-    );
-
     assert_contains_all(&get(poll, "filing").text, &["fund_plan", "fund_offers", "fund_shares"]);
     let mut bundle = zip::ZipArchive::new(Cursor::new(get(poll, "filing/bundle").bytes)).unwrap();
     let mut workbook = Vec::new();

@@ -1,5 +1,9 @@
 //! An owner is checked once in person, and then signs in and votes without a code.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+
+use crate::builders::counting::read_from_record;
 use crate::builders::identity_checks::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
 use crate::builders::nominations::{form, unit};
 use crate::builders::notices::begun;
@@ -61,9 +65,12 @@ fn an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check(server: &
     open.cast(token["access_token"].as_str().unwrap(), &open.ballot(voter, 0, 1), None).ok(201);
 
     open.count_and_publish();
-    let record = server.get(&open.path("record")).bytes;
-    let mut archive = zip::ZipArchive::new(std::io::Cursor::new(record)).unwrap();
-    let annex = std::io::read_to_string(archive.by_name("ballots.jsonl").unwrap()).unwrap();
+    let lines = read_from_record(&server.get(&open.path("record")).bytes, "ballots.jsonl");
+    assert!(!String::from_utf8(lines).unwrap().contains("attested_by"));
+
+    let approvals = read_from_record(&open.download_full_record(), "exact/approvals.jws");
+    let payload = approvals.split(|byte| *byte == b'.').nth(1).unwrap();
+    let annex = String::from_utf8(URL_SAFE_NO_PAD.decode(payload).unwrap()).unwrap();
     assert!(annex.contains(&format!("{witness}（事先核验）")), "{annex}");
 }
 

@@ -262,14 +262,14 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
 
     open.ends(None);
     assert_eq!(open.record(RecordStage::Closed).losses.len(), 1);
-    std::fs::write(&record, server.get(&open.path("record")).bytes).unwrap();
+    std::fs::write(&record, open.download_full_record()).unwrap();
     let verify = |more: &[&str]| {
         let output = program(&[&["verify", record.to_str().unwrap()], more].concat());
         // Ignore line wrapping, which depends on the terminal's width.
         (output.code, output.out.split_whitespace().collect::<Vec<_>>().join(" "))
     };
 
-    let (code, words) = verify(&[]);
+    let (code, words) = verify(&["--exact"]);
     assert!(
         code == Some(0) && words.contains("lost 1 entries (originally 2 to 2; see entry 2)"),
         "{words}"

@@ -74,6 +74,16 @@ fn the_public_routes_serve_the_public_edition_at_every_stage(server: &Server) {
     assert_eq!(open.record(RecordStage::Counted).report.edition, Edition::Full);
 }
 
+fn a_new_poll_announces_how_owners_vote(server: &Server) {
+    let poll = Announced::new(server);
+    let public = format!("/api/v1/public/polls/{}", poll.poll);
+
+    let package = server.get(&format!("{public}/package.json")).ok(200);
+    let fields = ["version", "paper_only", "ballot", "participation_visible"];
+    assert_eq!(json!(fields.map(|field| &package[field])), json!([3, false, "secret", false]));
+    assert!(server.get(&format!("{public}/rules.toml")).text.contains("\nschema = 2\n"));
+}
+
 fn a_cancelled_poll_has_both_editions(server: &Server) {
     let open = Open::new(server, 3);
     server.get(&open.path("opening/area.json")).problem(403, "full_record_only");
@@ -197,10 +207,13 @@ fn erasure_ends_the_exact_downloads_and_keeps_the_public_result(server: &Server)
     for file in ["record", "certificate.jws"] {
         chair.get(&format!("{}/{file}", open.poll.path)).problem(410, "erased");
     }
+    // A correction would need the voters' areas.
+    open.try_propose(&chair, &order(0)).problem(410, "erased");
 }
 
 stories!(
     the_public_routes_serve_the_public_edition_at_every_stage,
+    a_new_poll_announces_how_owners_vote,
     a_cancelled_poll_has_both_editions,
     only_those_who_check_the_count_download_exact_files,
     the_chair_of_another_community_gets_no_exact_file,
