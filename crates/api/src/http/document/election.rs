@@ -215,6 +215,9 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
 
     // Count and verify.
     ("counting_how_far", &[], &[]),
+    ("counting_download_trustee_record", &[], &[
+        "trustee_link_worthless", "trustee_access_ended", "record_not_ready", "restored",
+    ]),
     ("counting_sign", &[TRUSTEE], &["record_not_ready"]),
     ("counting_share", &[TRUSTEE], &["record_not_ready", "too_few_signed", "shares_complete"]),
     ("polls_publish_result", &[], &["wrong_state", "objections_unanswered"]),
