@@ -41,13 +41,12 @@ pub fn check_may_see_totals(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<()> {
-    if access.has_permission(Permission::SeeExactFigures)
-        || counting::public_edition(ctx, poll)? == Edition::Full
-    {
-        Ok(())
-    } else {
-        Err(Refusal::Forbidden.into())
-    }
+    if may_see_totals(ctx, access, poll)? { Ok(()) } else { Err(Refusal::Forbidden.into()) }
+}
+
+fn may_see_totals(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<bool> {
+    Ok(access.has_permission(Permission::SeeExactFigures)
+        || counting::public_edition(ctx, poll)? == Edition::Full)
 }
 
 /// Whether a caller with [`Permission::SeePapers`] may also see the paper totals, the tally sheet
@@ -57,10 +56,8 @@ pub fn may_see_paper_totals(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<bool> {
-    if access.has_permission(Permission::SeeExactFigures)
-        || access.has_permission(Permission::SeePaperTotals) && !poll.has_ended()
-        || counting::public_edition(ctx, poll)? == Edition::Full
-    {
+    let is_serving_teller = access.has_permission(Permission::SeePaperTotals) && !poll.has_ended();
+    if is_serving_teller || may_see_totals(ctx, access, poll)? {
         return Ok(true);
     }
 
