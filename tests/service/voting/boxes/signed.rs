@@ -181,6 +181,12 @@ fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {
         assert_suits_signed_ballots(&sheet.text);
     }
 
+    // A named vote is not secret, so its exact areas may be posted.
+    let [poster, summary] =
+        ["poster", "summary"].map(|name| chair.get(&team.path(&format!("sheets/{name}"))).text);
+    assert!(poster.contains("\u{a0}㎡") && !poster.contains("精确面积"), "{poster}");
+    assert!(!summary.contains("不得张贴"), "{summary}");
+
     let record = server.folder().join("signed.zip");
     std::fs::write(&record, server.get(&team.open.path("record")).bytes).unwrap();
     let report = program(&["verify", record.to_str().unwrap()]).ok();

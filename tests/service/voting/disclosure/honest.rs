@@ -183,6 +183,8 @@ fn check_faultless_election(server: &Server, by_phone: usize) {
 
     let sheets = ["members", "summary", "minutes"].map(|name| read_sheet(open, name));
     for text in sheets.iter().chain([&poster, &verify("--verbose")]) {
+        // Every result says whom to ask about the area. That is an offer, and not a doubt.
+        let text = text.replace("有疑问的，可以请街道", "");
         for alarm in ALARMS {
             assert!(!text.contains(alarm), "{alarm} in {text}");
         }

@@ -196,7 +196,7 @@ fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Serve
     );
     assert!(text("04-表决明细表.html").contains("可能推算出个别住户的选择"));
     let record = unzip(files["record.zip"].clone());
-    assert!(String::from_utf8_lossy(&record["README.zh.txt"]).contains("可能推算出个别住户的选择"));
+    assert!(String::from_utf8_lossy(&record["README.zh.txt"]).contains("不含各选项的精确面积"));
 
     chair
         .request("DELETE", &desk.poll_path(&format!("filing/dealings/{request_id}")))

@@ -44,6 +44,9 @@ fn only_the_summary_has_exact_areas_and_it_is_marked_not_for_posting(server: &Se
     let [favour, against, on_paper] = areas.each_ref().map(String::as_str);
     assert_contains(&read_sheet(open, "summary"), &[favour, against, NOT_FOR_POSTING]);
 
+    let count_sheet = open.poll.chair.get(&desk.path("sheet")).text;
+    assert_contains(&count_sheet, &[on_paper, NOT_FOR_POSTING]);
+
     let (_, draft) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
     let notice = draft["parts"].to_string();
     let [poster, minutes, whereabouts] =
@@ -95,7 +98,14 @@ fn the_bundle_has_both_records_and_the_certificate_with_the_result_code(server: 
     assert_contains(text("01-选票在哪里.html"), &["选 full-record.zip"]);
 }
 
+fn the_meeting_notice_says_who_sees_the_exact_areas(server: &Server) {
+    let poll = Announced::new(server);
+    let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "meeting" }));
+    assert_contains(&draft["parts"].to_string(), &["负责计票和监督的人能看到精确的面积合计"]);
+}
+
 stories!(
+    the_meeting_notice_says_who_sees_the_exact_areas,
     members_and_tellers_get_neither_the_summary_nor_the_bundle,
     only_the_summary_has_exact_areas_and_it_is_marked_not_for_posting,
     the_bundle_has_both_records_and_the_certificate_with_the_result_code

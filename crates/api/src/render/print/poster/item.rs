@@ -56,6 +56,13 @@ impl PosterItem {
         if has_room && self.share.is_none() { WIDE_COLUMNS } else { COLUMNS }
     }
 
+    /// Whether any of its bars has a lighter part.
+    pub(super) fn has_range(&self) -> bool {
+        let figures = self.winners.iter().map(|(_, winner)| winner).chain(&self.figures);
+        let lines = figures.flat_map(|figure| &figure.lines).chain(self.share.iter().flatten());
+        lines.filter_map(|line| line.meter).any(|meter| meter.most > meter.least)
+    }
+
     /// Spreads the winners evenly over as few rows as possible.
     pub(super) fn count_winner_columns(&self) -> usize {
         let rows = self.winners.len().div_ceil(MAX_WINNER_COLUMNS).max(1);
@@ -190,7 +197,7 @@ fn add_offers(shown: &mut PosterItem, item: &ItemTotals) {
 
 /// Draws the head count and the area of the option at `position` against the required majority.
 fn compare_with_majority(item: &ItemTotals, position: usize, people: String) -> [Line; 2] {
-    let area = judge_area(item, position).unwrap_or_else(|| "面积的可能范围".to_owned());
+    let area = judge_area(item, position).unwrap_or_else(|| "面积".to_owned());
     [
         Line { text: people, meter: Meter::for_people(item, position) },
         Line { text: area, meter: Meter::for_area(item, position) },

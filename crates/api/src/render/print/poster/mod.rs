@@ -27,6 +27,7 @@ use crate::render::print::frame::{Frame, Sheet};
 pub(super) const STYLE: &str = include_str!("../styles/poster.css");
 
 const TITLE: &str = "表决结果公告";
+const RANGE_LEGEND: &str = "浅色条是面积的可能范围。";
 /// Maximum length, in characters, of a headline that is printed in the large font.
 const LARGE_HEADLINE_MAX_LEN: usize = 9;
 
@@ -102,7 +103,11 @@ impl Poster<'_> {
     pub fn render(&self) -> Markup {
         let figures = &self.result.figures;
         let items = list_items(self.result);
-        let facts = figures.disclosure.figures.concat();
+        let mut facts = figures.disclosure.figures.concat();
+        if items.iter().any(PosterItem::has_range) {
+            facts.insert_str(0, RANGE_LEGEND);
+        }
+
         let warnings = &figures.disclosure.warnings;
         let notes = list_notes(&figures.disclosure);
         let second_tally = figures.disclosure.second_tally.concat();

@@ -132,7 +132,7 @@ fn crowded_posters_start_with_the_winners_and_match_the_snapshot() {
     let photos = &PhotoUrls::from([(photo.to_string(), "data:,".to_owned())]);
     let warning =
         "经王桂兰、李守田决定，纸质选票已重新计票，原来的结果由本结果取代。理由：“第9捆可能录错”";
-    let note = "工作人员漏登了发放，选票照常计入：12 人、面积 1074.72 ㎡。";
+    let note = "工作人员漏登了发放，选票照常计入：12 人。";
 
     let sizes = [(5, 0, 0), (5, 2, 1), (7, 2, 0), (7, 3, 3), (9, 2, 2), (11, 1, 0), (11, 4, 3)];
     let pages = sizes.map(|(seats, proposals, notes)| {
@@ -256,9 +256,9 @@ fn the_area_bar_shows_the_range_on_the_side_of_the_threshold_that_the_verdict_na
         (400, "ordinary", true, "面积过半数", [5_714, 10_000, 5_000]),
         (280, "ordinary", true, "面积过半数", [5_000, 8_000, 5_000]),
         (280, "ordinary", false, "面积未过半数", [4_000, 5_000, 5_000]),
-        (240, "ordinary", false, "面积的可能范围", [3_428, 6_857, 5_000]),
+        (240, "ordinary", false, "面积", [3_428, 6_857, 5_000]),
         (360, "special", false, "面积未达到四分之三", [5_142, 7_500, 7_500]),
-        (359, "special", false, "面积的可能范围", [5_128, 10_000, 7_500]),
+        (359, "special", false, "面积", [5_128, 10_000, 7_500]),
     ] {
         let item = list_items(&count_proposal(people, majority, carried)).remove(0);
         let [_, area] = item.share.unwrap();
