@@ -241,13 +241,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         Contents::Record(opened) => {
             let given =
                 record::Given { path, older, checkpoint, later, receipts, stamps, extracts };
-            return match record::Checked::new(&given, opened, lang) {
-                Ok(checked) if matches.get_flag("exact") => {
-                    record::report(&given, checked.with_exact_areas(), digest, sheet, style, lang)
-                }
-                Ok(checked) => record::report(&given, checked, digest, sheet, style, lang),
-                Err((culprit, obstacle)) => unusable(culprit, &obstacle),
+            let checked = match record::Checked::new(&given, opened, lang) {
+                Ok(checked) if matches.get_flag("exact") => checked.with_exact_areas(),
+                Ok(checked) => checked,
+                Err((culprit, obstacle)) => return unusable(culprit, &obstacle),
             };
+            return record::report(&given, checked, digest, sheet, style, lang);
         }
         Contents::Archive => {}
     }

@@ -162,7 +162,7 @@ impl<'r> ShownItem<'r> {
         }
     }
 
-    /// The display name of an answer. A proposal's answers are stored as codes and need translating.
+    /// The display name of an answer. A proposal's answers are stored as codes.
     pub(super) fn name_answer(&self, name: &str, lang: Language) -> String {
         let is_choice = matches!(self.outcome, Outcome::Choice { .. });
         match name {

@@ -61,41 +61,8 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         Agreement::OtherPoll | Agreement::Newer | Agreement::Lost => Verdict::Incomplete,
         Agreement::Contradicted => Verdict::Invalid,
     };
-    let headline = match (verdict, report.stage) {
-        (Verdict::Valid, RecordStage::Counted) if checked.has_attested_items() => {
-            ["检查全部通过，人数与档案一致", "Every check passed, and the head count agrees"]
-        }
-        (Verdict::Valid, RecordStage::Counted) => {
-            ["检查全部通过，重算结果与档案一致", "Every check passed, and the recount agrees"]
-        }
-        (Verdict::Valid, RecordStage::Cancelled) => {
-            ["检查全部通过；表决已取消", "Every check passed; the poll was cancelled"]
-        }
-        (Verdict::Valid, _) => {
-            ["到此为止的检查都通过，还没有结果", "Valid so far; there is no result yet"]
-        }
-        (Verdict::Incomplete, _) => [
-            "档案本身无误，但还不能确认您留存的内容",
-            "The record is valid, but does not confirm what you saved",
-        ],
-        (Verdict::Invalid, _) => ["核验没有通过", "Verification failed"],
-    };
-
-    let [own_vote, caveat] = describe_credentials(&checked.record);
-    let caveat = if verdict == Verdict::Valid {
-        let has_paper_totals = report.stage == RecordStage::Counted && report.log.papers > 0;
-        let paper = if has_paper_totals { lang.select(PAPER_CAVEAT) } else { "" };
-        format!("{}{paper}", lang.select(caveat))
-    } else {
-        human::conclude(checked, lang)
-    };
-
-    let caveat = match edition::name(&checked.record, lang) {
-        Some(name) => {
-            lang.select([format!("这是{name}。{caveat}"), format!("This is the {name}. {caveat}")])
-        }
-        None => caveat,
-    };
+    let headline = choose_headline(checked, verdict);
+    let caveat = write_caveat(checked, verdict, lang);
 
     // The file is valid, but a green tick would endorse its result too.
     let (verdict, headline) = match (verdict, disclosure::find_reservation(checked)) {
@@ -128,7 +95,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     let later_url = checked.later_entries_url().filter(|_| checked.has_newer_checkpoint());
     commands.extend(later_url.map(|url| printable(&url, human::MAX_URL_CHARS)));
 
-    let [own_vote_zh, own_vote_en] = own_vote;
+    let [[own_vote_zh, own_vote_en], _] = describe_credentials(&checked.record);
     Sheet {
         lang,
         subject: report
@@ -171,6 +138,48 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         } else {
             "record.zip"
         },
+    }
+}
+
+fn choose_headline(checked: &Checked, verdict: Verdict) -> Text {
+    match (verdict, checked.record.report.stage) {
+        (Verdict::Valid, RecordStage::Counted) if checked.has_attested_items() => {
+            ["检查全部通过，人数与档案一致", "Every check passed, and the head count agrees"]
+        }
+        (Verdict::Valid, RecordStage::Counted) => {
+            ["检查全部通过，重算结果与档案一致", "Every check passed, and the recount agrees"]
+        }
+        (Verdict::Valid, RecordStage::Cancelled) => {
+            ["检查全部通过；表决已取消", "Every check passed; the poll was cancelled"]
+        }
+        (Verdict::Valid, _) => {
+            ["到此为止的检查都通过，还没有结果", "Valid so far; there is no result yet"]
+        }
+        (Verdict::Incomplete, _) => [
+            "档案本身无误，但还不能确认您留存的内容",
+            "The record is valid, but does not confirm what you saved",
+        ],
+        (Verdict::Invalid, _) => ["核验没有通过", "Verification failed"],
+    }
+}
+
+/// Names the edition, and qualifies the verdict or says what to do next.
+fn write_caveat(checked: &Checked, verdict: Verdict, lang: Language) -> String {
+    let report = &checked.record.report;
+    let [_, caveat] = describe_credentials(&checked.record);
+    let caveat = if verdict == Verdict::Valid {
+        let has_paper_totals = report.stage == RecordStage::Counted && report.log.papers > 0;
+        let paper = if has_paper_totals { lang.select(PAPER_CAVEAT) } else { "" };
+        format!("{}{paper}", lang.select(caveat))
+    } else {
+        human::conclude(checked, lang)
+    };
+
+    match edition::name(&checked.record, lang) {
+        Some(name) => {
+            lang.select([format!("这是{name}。{caveat}"), format!("This is the {name}. {caveat}")])
+        }
+        None => caveat,
     }
 }
 
