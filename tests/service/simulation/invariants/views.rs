@@ -31,7 +31,7 @@ impl Run<'_> {
         self.check_secrecy(&result);
 
         let certified = &result["certified"];
-        let signed = self.read_certificate();
+        let signed = self.read_certificate(&result);
         for (position, item) in items(&certified["items"]).iter().enumerate() {
             let signed = &signed["items"][position];
             let is_unformed = item["readings"]["by_rule"]["verdict"] == "too_few_elected";
@@ -73,8 +73,12 @@ impl Run<'_> {
         String::from_utf8(self.client.get(actor, path).bytes).unwrap()
     }
 
-    fn read_certificate(&self) -> Value {
-        let token = self.read_text(Actor::Visitor, &self.public_path("/certificate.jws"));
+    /// Returns the signed certificate in the same edition as the result.
+    fn read_certificate(&self, result: &Value) -> Value {
+        let is_exact = result["edition"] == "full";
+        let path = self.public_path(&format!("/certificate.jws?exact={is_exact}"));
+
+        let token = self.read_text(Actor::Visitor, &path);
         let payload = BASE64_URL_SAFE_NO_PAD.decode(token.split('.').nth(1).unwrap()).unwrap();
 
         serde_json::from_slice(&payload).unwrap()
