@@ -48,7 +48,6 @@ pub mod container;
 mod edition;
 mod fault;
 pub mod files;
-mod items;
 mod later;
 mod manifest;
 mod reader;
@@ -68,7 +67,6 @@ pub use edition::{
     PublicResultFiles, PublishError, Publisher, RecordFormat, read_facts, write_public_record,
 };
 pub use fault::{RecordFault, Side};
-pub use items::counted_items;
 pub use later::{ContinuedLog, LaterFault};
 pub use manifest::{FORMAT, FORMAT_2, Manifest, ManifestFault};
 pub use reader::{File, NotARecord, Record, Stream};

@@ -31,7 +31,9 @@ pub struct Remarks {
     pub uncosigned: Vec<String>,
     /// Participation by ID method.
     pub levels: BTreeMap<Identification, Weight>,
-    /// The second tally, if the rule set counts non-voters with the majority.
+    /// Whether the rule set asks for a tally that counts non-voters with the majority.
+    pub has_second_tally: bool,
+    /// That tally, which needs the exact result.
     pub second: Option<SecondTally>,
 }
 
@@ -89,6 +91,7 @@ pub(super) struct RecordFacts<'a> {
 impl Remarks {
     pub(super) fn of(facts: &RecordFacts<'_>) -> Self {
         let Rules { id, name, .. } = facts.rules;
+        let has_second_tally = facts.rules.non_response.value == NonResponse::FollowsMajority;
         Self {
             rules: Some(RulesSummary {
                 id: id.clone(),
@@ -99,7 +102,8 @@ impl Remarks {
             window: window(facts),
             uncosigned: uncosigned(facts),
             levels: levels(facts),
-            second: second(facts),
+            has_second_tally,
+            second: has_second_tally.then(|| second(facts)).flatten(),
         }
     }
 }
@@ -159,10 +163,6 @@ fn area(facts: &RecordFacts<'_>, credential: &Encoding) -> Option<u64> {
 }
 
 fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {
-    if facts.rules.non_response.value != NonResponse::FollowsMajority {
-        return None;
-    }
-
     let participation = facts.participation?;
     let outcome = facts.outcome?;
     let silent = participation.entitled.less(participation.took_part);

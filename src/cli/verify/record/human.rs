@@ -364,10 +364,12 @@ impl RecordPage<'_> {
     /// The second tally and the notes on the result.
     fn render_remarks(&self) -> String {
         let mut text = String::new();
-        if let Some(second) = &self.report.remarks.second {
+        if let Some(result) = self.checked.result()
+            && self.report.remarks.has_second_tally
+        {
             text.push_str(&self.heading("另计，不是结果", "Second tally, not the result"));
             text.push_str(&self.render_warning());
-            text.push_str(&remarks::second(second, self.lang));
+            text.push_str(&remarks::second(result.entitled.less(result.took_part), self.lang));
         }
 
         let description = remarks::remarks(self.checked, self.lang);

@@ -52,7 +52,7 @@ struct SecondItem<'r> {
 
 pub(super) fn remarks(record: &AuditedRecord) -> RemarksObject<'_> {
     let report = &record.report;
-    let Remarks { rules, parking, window, uncosigned, levels, second } = &report.remarks;
+    let Remarks { rules, parking, window, uncosigned, levels, second, .. } = &report.remarks;
 
     RemarksObject {
         rules: rules.as_ref().map(|RulesSummary { id, name, assumed }| RulesObject {

@@ -2,7 +2,7 @@
 
 use yepiao_election::language::Language;
 use yepiao_election::log::opening::Maker;
-use yepiao_election::record::{AuditedRecord, RecordReport, SecondTally};
+use yepiao_election::record::{AuditedRecord, RecordReport};
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::{SquareMetres, Weight};
 
@@ -191,9 +191,9 @@ pub(super) fn count_assumed_rules(record: &AuditedRecord, lang: Language) -> Opt
 
 /// Explains why no second tally is shown. Counting every non-voter would suggest a verdict for
 /// which the record has no evidence.
-pub(super) fn second(second: &SecondTally, lang: Language) -> String {
-    let people = second.silent.people;
-    let area = SquareMetres(second.silent.area);
+pub(super) fn second(silent: Weight, lang: Language) -> String {
+    let people = silent.people;
+    let area = SquareMetres(silent.area);
     let text = match lang {
         Language::Chinese => format!(
             "规则里写明，选票已送达而没有投票的，另行统计时计入多数。没有表决的业主 {people} 人、面积 \
