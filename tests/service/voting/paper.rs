@@ -399,11 +399,7 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     let before = desk.open.checkpoint().size;
     let sealed = desk.does(0, "seal", &json!({ "scan": scan })).ok(200);
     assert_eq!(sealed["sheet"].as_str().unwrap().len(), 64);
-    assert_eq!(
-        desk.open.checkpoint().size,
-        before + 3,
-        "the disclosure, its addenda and the sheet"
-    );
+    assert_eq!(desk.open.checkpoint().size, before + 2, "the facts and the sheet");
     assert_eq!(desk.open.count_log_entries("linked_accounts"), 1, "the tellers were invited late");
     desk.does(0, "seal", &json!({ "scan": scan })).problem(409, "papers_counted");
     desk.scans(1, &photo(60, 40)).problem(409, "papers_counted");

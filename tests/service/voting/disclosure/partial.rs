@@ -53,9 +53,10 @@ fn a_result_without_the_platforms_votes_is_partial_everywhere(server: &Server) {
 
     let report = read_report(&open);
     assert_contains(&report, &["Result of the paper ballots", "this is a partial result"]);
-    assert_eq!(verify_record(&open)["place_warnings"][0]["code"], "partial_result");
-    let lines = result["disclosure"]["lines"].to_string();
-    assert_eq!(lines.matches("这只是部分结果").count(), 1, "{lines}");
+
+    let recorded = verify_record(&open);
+    assert_eq!(recorded["place_warnings"][0]["code"], "partial_result");
+    assert_eq!(recorded["lines"].to_string().matches("这只是部分结果").count(), 1, "{recorded}");
 }
 
 fn too_few_paper_ballots_do_not_show_that_nothing_was_decided(server: &Server) {

@@ -44,8 +44,8 @@ fn a_changchun_result_repeats_the_warning_and_is_not_clean(server: &Server) {
     }
 
     let recorded = verify_record(&open);
-    assert_eq!(recorded["clean"], true);
-    assert!(!recorded.to_string().contains("平台"), "{recorded}");
+    assert_eq!(recorded["clean"], false);
+    assert_eq!(recorded["place_warnings"][0]["code"], "official_platform");
 }
 
 fn a_changchun_result_without_phone_votes_has_no_warning(server: &Server) {

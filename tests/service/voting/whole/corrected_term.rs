@@ -77,7 +77,7 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
     let operator = server.sign_in("person-0", PASSWORD);
     let supervisor = operator.add_staff(&community.id, "supervisor");
     let roll = json!({ "roll_version": community.version });
-    let open = elect(server, announce_election(server, community, &[]), &NOMINEES[..5]);
+    let mut open = elect(server, announce_election(server, community, &[]), &NOMINEES[..5]);
     open.try_finalize().ok(200);
     open.step("file").ok(200);
 
@@ -194,6 +194,9 @@ fn an_order_suspends_the_roles_of_the_committee_until_it_is_revoked(server: &Ser
         assert!(!open.has_own_task(&chair, "elect_again"));
         step(&chair, &path, "cancel", &json!({ "reason": "另行安排" })).ok(200);
     }
+
+    // The first chair has handed over, so she can no longer download the full record.
+    open.poll.chair = supervisor;
     verify_record(&open);
 }
 
