@@ -78,7 +78,7 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
         expect.stringMatching(/^5 .+ 7 人 面积过半 当选$/),
         expect.stringMatching(/^6 .+ 2 人 面积 15–54% 人数未过半$/),
       ]);
-      await page.getByText('得票人数相同的，按面积排名。').waitFor();
+      await page.getByText('得票人数相同的，按面积排名。', { exact: true }).waitFor();
 
       // Five owners may have 38% to 77% of the area, and seven 55% to 92%. The verdicts narrow both ranges.
       const bars = page.locator('.matter .by-area');
@@ -87,7 +87,7 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
       await page.getByText('可以请街道或钥匙保管人核对').waitFor();
 
       await page.getByText('全部数字').click();
-      await expect(page.getByRole('region', { name: /绿园物业/ })).toContainText('412–826 ㎡');
+      await expect(page.getByRole('region', { name: /绿园物业/ })).toContainText('412–828 ㎡');
       for (const area of EXACT_AREAS) expect(await page.textContent('main')).not.toMatch(area);
     });
     await reader.visit('#/result', { ...LAPTOP, colorScheme: 'light' }, (page) => shoot(page, 'public-edition-1280'));

@@ -21,6 +21,7 @@ const headings = computed(() => [
 function describeArea({ area: exact, area_range: range }: Schema<'Tally'>): string {
   if (exact !== undefined) return t(area(exact));
   if (!range) return '–';
+  if (range.least === range.most) return t(area(range.least));
 
   // Whole square metres keep the table narrow. Rounding outwards keeps the range true.
   const figures = `${count(Math.floor(range.least / 100))}–${count(Math.ceil(range.most / 100))}`;
