@@ -8,7 +8,6 @@ import { tag } from './lang.ts';
 import type { ResponseBody } from '../api/responses.ts';
 import { said, type Said } from '../audit/said.ts';
 import { noticeClock } from './service.ts';
-import { uploadPatiently } from './upload-queue.ts';
 
 /** A field that is wrong. */
 export interface FieldProblem {
@@ -113,7 +112,8 @@ async function asked(path: string, { body, file, method, token, headers, fresh =
     });
   };
   try {
-    const response = await (file === undefined ? send() : uploadPatiently(send));
+    // The voting page uploads nothing, so it need not load the queue.
+    const response = await (file === undefined ? send() : (await import('./upload-queue.ts')).uploadPatiently(send));
     noticeClock(response, fresh);
     if (response.ok) return response;
     throw await refused(response);
