@@ -83,7 +83,7 @@ pub(super) const TABLE: &[RouteCase] = &[
         path: "/api/v1/public/polls/{poll}/area.bel",
         who: Anybody,
         body: none,
-        status: 404,
+        status: 403,
     },
     RouteCase {
         method: "GET",

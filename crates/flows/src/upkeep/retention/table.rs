@@ -175,19 +175,22 @@ pub const DATA_KINDS: &[DataKind] = &[
     },
     DataKind {
         description: [
-            "选举档案：房号、面积、姓、加密的选票、见证人",
-            "the record: flat, area, surname, encrypted ballots, witnesses",
+            "公开档案：房号、面积、姓、加密的选票、见证人",
+            "the public record: flat, area, surname, encrypted ballots, witnesses",
         ],
-        purpose: ["人人可以核对结果", "lets anyone check the result"],
+        purpose: ["人人可以核对选票和人数", "lets anyone check the ballots and head counts"],
         audience: AUDIENCE_PUBLIC,
         until: RetentionLimit::PublicRecord,
     },
     DataKind {
-        description: ["不再公开的选举档案", "the record once it is no longer public"],
+        description: [
+            "不再公开的档案，以及有精确面积和核验人姓名的完整档案",
+            "the record once it is no longer public, and the full record with exact areas and who checked each voter",
+        ],
         purpose: PURPOSE_EVIDENCE,
         audience: [
-            "小区的工作人员、验证过身份的业主；每次下载都留下记录",
-            "community staff and verified owners (each download is logged)",
+            "小区的工作人员、验证过身份的业主；完整档案只给负责计票和监督的人；每次下载都留下记录",
+            "community staff and verified owners; for the full record, only those who count and supervise (each download is logged)",
         ],
         until: RetentionLimit::PollRetention,
     },
