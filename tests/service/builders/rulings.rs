@@ -157,6 +157,7 @@ pub(crate) fn open_with_team(server: &Server, voters: u32) -> Desk<'_> {
 
 pub(crate) fn add_members(server: &Server, poll: &Announced<'_>) {
     for (login, name) in MEMBERS {
+        server.tick_if_simulated();
         let secret = poll.chair.invite(&poll.community, "member");
         let account =
             json!({ "secret": secret, "login": login, "name": name, "password": PASSWORD });

@@ -628,6 +628,14 @@ impl Server {
         }
     }
 
+    /// Moves a simulated clock on by a second. Acts of the same instant would be listed in the
+    /// order of their random ids.
+    pub(crate) fn tick_if_simulated(&self) {
+        if is_simulated(&self.extra_args) {
+            self.wait(1);
+        }
+    }
+
     #[track_caller]
     fn simulate(&self, step: &Value) {
         assert_eq!(self.post("/api/test-simulation", step).ok(200)["failures"], json!([]));

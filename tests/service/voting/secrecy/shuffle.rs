@@ -135,7 +135,7 @@ impl<'s> Run<'s> {
     /// Has two people count the papers, and read these ones as votes against.
     fn count_papers(&self, counters: [&Person<'_>; 2], against: &[usize]) {
         for counter in counters {
-            self.pause();
+            self.desk.server.tick_if_simulated();
             self.desk.open.enter_totals(counter, &self.add_up_papers(against)).ok(200);
         }
         self.desk.open.seal_sheet(counters);
@@ -164,13 +164,8 @@ impl<'s> Run<'s> {
         })
     }
 
-    /// Acts of the same instant would be listed in the order of their random ids.
-    fn pause(&self) {
-        self.desk.server.wait(1);
-    }
-
     fn post_result_notice(&self) {
-        self.pause();
+        self.desk.server.tick_if_simulated();
         let Announced { chair, path, .. } = &self.desk.open.poll;
         record_posting(chair, &freeze_notice(chair, path, "result"));
     }
