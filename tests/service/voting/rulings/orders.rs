@@ -73,7 +73,10 @@ fn an_order_from_the_objection_period_can_be_revoked_after_finality(server: &Ser
     chair.put(&path, &chair.get(&path).etag(), &draft).ok(200);
 
     open.rule(people, &revoke(number));
-    assert_eq!(open.corrected_result()["items"], json!([{ "status": "carried", "winners": [] }]));
+    assert_eq!(
+        open.corrected_result()["items"],
+        json!([{ "status": "carried", "winners": [], "area_check": "implied" }])
+    );
     assert_eq!(chair.get(&path).ok(200)["state"], "cancelled");
     chair.request("POST", &format!("{path}/begin-again")).send().problem(409, "repeat_needless");
     verify_record(open);
