@@ -114,11 +114,11 @@ fn a_draft_normalises_and_validates_its_options(server: &Server) {
     assert!(poll.chair.get(&format!("{}/road", poll.path)).text.contains("too_few_offers"));
 }
 
-fn a_poll_without_newer_features_uses_package_version_1(server: &Server) {
+fn the_package_states_how_the_poll_is_held(server: &Server) {
     let poll = Announced::new(server);
     let view = poll.chair.get(&poll.path).ok(200);
     let expected = format!(
-        r#"{{"community":"湖光小区","items":[{{"subject":"property_company","text":"","title":"是否选聘绿园物业","type":"matter"}}],"roll":{},"rules":{},"text":"","title":"业主大会","version":1}}"#,
+        r#"{{"ballot":"secret","community":"湖光小区","items":[{{"subject":"property_company","text":"","title":"是否选聘绿园物业","type":"matter"}}],"paper_only":false,"participation_visible":false,"roll":{},"rules":{},"text":"","title":"业主大会","version":3}}"#,
         view["roll"]["digest"], view["rules"]["digest"]
     );
     assert_eq!(
@@ -509,7 +509,7 @@ fn owners_who_reject_all_offers_get_no_run_off(server: &Server) {
 
 stories!(
     a_draft_normalises_and_validates_its_options,
-    a_poll_without_newer_features_uses_package_version_1,
+    the_package_states_how_the_poll_is_held,
     the_announcement_orders_options_by_a_reproducible_draw,
     a_run_off_decides_when_no_option_has_a_majority,
     an_undecided_run_off_has_no_third_round,

@@ -2,6 +2,7 @@
 
 use std::io::{ErrorKind, Write as _};
 use std::net::TcpStream;
+use std::thread::ScopedJoinHandle;
 
 use crate::builders::Page;
 use crate::builders::rolls::phone;
@@ -166,7 +167,7 @@ fn a_ballot_outlasts_a_lock_that_makes_other_writes_fail(server: &Server) {
         wait_for_round(&[server], &[Job::Counting]);
 
         let others = [(); 2].map(|()| scope.spawn(|| raise_issue(&open)));
-        wait_for("another write gives up", || others.iter().any(|other| other.is_finished()));
+        wait_for("another write gives up", || others.iter().any(ScopedJoinHandle::is_finished));
         drop(lock);
         cast.join().unwrap().ok(201);
         assert!(others.into_iter().any(|other| other.join().unwrap().status == 503));
