@@ -22198,7 +22198,7 @@ export interface components {
                  *           "pointer": "/name"
                  *         }
                  *       ],
-                 *       "instance": "urn:uuid:019f6871-1f92-75bd-a655-c35638bd6d0a",
+                 *       "instance": "urn:uuid:019f6870-a4b1-70cb-831a-ca976aa8c2e2",
                  *       "status": 400,
                  *       "title": "The request body is invalid. Correct the fields listed in “errors”, or reload if you are using the web app",
                  *       "type": "/problems/bad_body"
@@ -22218,7 +22218,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "too_large",
-                 *       "instance": "urn:uuid:019f6871-2042-7459-a836-972918a56de9",
+                 *       "instance": "urn:uuid:019f6870-a519-7a19-b1fc-ad34faf3f399",
                  *       "status": 413,
                  *       "title": "The upload is too large. Split it up, or choose a smaller file",
                  *       "type": "/problems/too_large"
@@ -22239,7 +22239,7 @@ export interface components {
                  * @example {
                  *       "code": "forbidden",
                  *       "hint": "This call needs one of these roles: `operator`. See its description for conditions and exceptions.",
-                 *       "instance": "urn:uuid:019f6871-2025-7287-bd94-595b3b578e28",
+                 *       "instance": "urn:uuid:019f6870-a4f9-7ec0-b43d-af5d1d685e27",
                  *       "status": 403,
                  *       "title": "You do not have permission to do this. Ask someone who does",
                  *       "type": "/problems/forbidden"
@@ -22259,7 +22259,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "not_found",
-                 *       "instance": "urn:uuid:019f6871-2029-74d2-8884-d39f4e39b055",
+                 *       "instance": "urn:uuid:019f6870-a505-79fc-887b-f12d57d46983",
                  *       "status": 404,
                  *       "title": "This was not found, or you do not have access to it. Check the address, or sign in with another account",
                  *       "type": "/problems/not_found"
@@ -22290,7 +22290,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "stale",
-                 *       "instance": "urn:uuid:019f6871-2035-7eff-b35c-a2e9020e0c8f",
+                 *       "instance": "urn:uuid:019f6870-a50f-71c2-ad03-41c4311899f7",
                  *       "status": 412,
                  *       "title": "Someone else has just changed this. Reload and try again",
                  *       "type": "/problems/stale"
@@ -22310,7 +22310,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "version_required",
-                 *       "instance": "urn:uuid:019f6871-205e-7946-b14e-71bdae1762d7",
+                 *       "instance": "urn:uuid:019f6870-a52b-7da7-b096-42d22fc6ab29",
                  *       "status": 428,
                  *       "title": "Fetch the resource first, then send its ETag in If-Match",
                  *       "type": "/problems/version_required"
@@ -22341,7 +22341,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "not_signed_in",
-                 *       "instance": "urn:uuid:019f6871-1f9d-7142-a735-178420bd354f",
+                 *       "instance": "urn:uuid:019f6870-a4b8-7c2d-a3dc-990fa1dc9b57",
                  *       "status": 401,
                  *       "title": "Sign in first",
                  *       "type": "/problems/not_signed_in"
@@ -22369,7 +22369,7 @@ export interface components {
                  *         }
                  *       ],
                  *       "hint": "The fields are described under `communities_found` in /api/docs.",
-                 *       "instance": "urn:uuid:019f6871-205a-7c1a-9a38-9b0987d1d8ed",
+                 *       "instance": "urn:uuid:019f6870-a526-71bf-b665-fce44c16025d",
                  *       "status": 422,
                  *       "title": "Some fields need correcting",
                  *       "type": "/problems/field_invalid"
@@ -22389,7 +22389,7 @@ export interface components {
                 /**
                  * @example {
                  *       "code": "not_json",
-                 *       "instance": "urn:uuid:019f6871-2051-7b99-a1ce-804e591d4f6b",
+                 *       "instance": "urn:uuid:019f6870-a51e-778a-85fc-7cb49c5afb64",
                  *       "status": 415,
                  *       "title": "The request body must be JSON (application/json)",
                  *       "type": "/problems/not_json"
@@ -22457,8 +22457,8 @@ export interface operations {
                      *       "items": [
                      *         {
                      *           "address": "青竹路1号",
-                     *           "created_at": "2026-06-01T01:00:46.877Z",
-                     *           "id": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *           "created_at": "2026-06-01T01:00:24.218Z",
+                     *           "id": "019e80b2-391a-7309-9988-c1af6321f646",
                      *           "name": "青竹园小区",
                      *           "rules": "national",
                      *           "time_zone": "Asia/Shanghai"
@@ -22538,8 +22538,8 @@ export interface operations {
                     /**
                      * @example {
                      *       "address": "青竹路1号",
-                     *       "created_at": "2026-06-01T01:00:46.877Z",
-                     *       "id": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "created_at": "2026-06-01T01:00:24.218Z",
+                     *       "id": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "name": "青竹园小区",
                      *       "rules": "national",
                      *       "time_zone": "Asia/Shanghai"
@@ -23243,10 +23243,10 @@ export interface operations {
                      *       "items": [
                      *         {
                      *           "basis": "certificate",
-                     *           "created_at": "2026-06-01T01:00:47.926Z",
-                     *           "id": "019e80b2-95b6-7ea3-9051-bbd4bebe4e32",
+                     *           "created_at": "2026-06-01T01:00:24.846Z",
+                     *           "id": "019e80b2-3b8e-7915-bfbc-46f57ccd250f",
                      *           "is_phone_change": false,
-                     *           "number": "51KAJS0F",
+                     *           "number": "KGPEJJA2",
                      *           "state": "open",
                      *           "unit": {
                      *             "building": "1",
@@ -23328,7 +23328,7 @@ export interface operations {
                 /**
                  * @example {
                  *       "answer": "已登记。",
-                 *       "base": "019e80b2-958b-7e9a-9244-81475ce57844",
+                 *       "base": "019e80b2-3b6e-704c-9152-ca7af479bd85",
                  *       "becomes": "replaces",
                  *       "id_number": "990104196009010262"
                  *     }
@@ -23347,12 +23347,12 @@ export interface operations {
                     /**
                      * @example {
                      *       "basis": "certificate",
-                     *       "created_at": "2026-06-01T01:00:47.926Z",
-                     *       "decided_at": "2026-06-01T01:00:48.021Z",
-                     *       "id": "019e80b2-95b6-7ea3-9051-bbd4bebe4e32",
+                     *       "created_at": "2026-06-01T01:00:24.846Z",
+                     *       "decided_at": "2026-06-01T01:00:24.923Z",
+                     *       "id": "019e80b2-3b8e-7915-bfbc-46f57ccd250f",
                      *       "is_phone_change": false,
-                     *       "number": "51KAJS0F",
-                     *       "roll": "019e80b2-9615-7a6e-a49b-58538519fc86",
+                     *       "number": "KGPEJJA2",
+                     *       "roll": "019e80b2-3bdb-7e06-8754-219a561f067a",
                      *       "state": "confirmed",
                      *       "unit": {
                      *         "building": "1",
@@ -23453,14 +23453,14 @@ export interface operations {
                     /**
                      * @example {
                      *       "area_centi_m2": 8900,
-                     *       "base": "019e80b2-958b-7e9a-9244-81475ce57844",
+                     *       "base": "019e80b2-3b6e-704c-9152-ca7af479bd85",
                      *       "can_undo": false,
                      *       "claim": {
                      *         "basis": "certificate",
-                     *         "created_at": "2026-06-01T01:00:47.926Z",
-                     *         "id": "019e80b2-95b6-7ea3-9051-bbd4bebe4e32",
+                     *         "created_at": "2026-06-01T01:00:24.846Z",
+                     *         "id": "019e80b2-3b8e-7915-bfbc-46f57ccd250f",
                      *         "is_phone_change": false,
-                     *         "number": "51KAJS0F",
+                     *         "number": "KGPEJJA2",
                      *         "state": "open",
                      *         "unit": {
                      *           "building": "1",
@@ -23476,9 +23476,9 @@ export interface operations {
                      *       "files": [
                      *         {
                      *           "bytes": 629,
-                     *           "created_at": "2026-06-01T01:00:47.957Z",
+                     *           "created_at": "2026-06-01T01:00:24.872Z",
                      *           "digest": "001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7",
-                     *           "id": "019e80b2-95d5-7153-b13e-2cabe0b65b72",
+                     *           "id": "019e80b2-3ba8-778f-878b-b96634f11972",
                      *           "media": "image/jpeg"
                      *         }
                      *       ],
@@ -23939,9 +23939,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "expires_at": "2026-06-08T01:00:46.926Z",
-                     *       "id": "019e80b2-91ce-7768-b223-08ba40d8668c",
-                     *       "link": "http://127.0.0.1:38247/invite#n4Kmsp74zFvdsd1JcqkL825PBv_zErj6DYv8qWDUIyI"
+                     *       "expires_at": "2026-06-08T01:00:24.276Z",
+                     *       "id": "019e80b2-3954-7f01-87ed-b508b9aa3e45",
+                     *       "link": "http://127.0.0.1:40789/invite#sDyN6YUuhrMPWxgAtsUd4oxoUZA2CceF_Fl5nNXUf9A"
                      *     }
                      */
                     "application/json": components["schemas"]["Link"];
@@ -26122,10 +26122,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "community": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:48.063Z",
-                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "created_at": "2026-06-01T01:00:24.956Z",
+                     *       "id": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -26143,7 +26143,7 @@ export interface operations {
                      *       "periods": [],
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -26209,10 +26209,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "community": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:48.063Z",
-                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "created_at": "2026-06-01T01:00:24.956Z",
+                     *       "id": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -26230,7 +26230,7 @@ export interface operations {
                      *       "periods": [],
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -26321,8 +26321,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "closes": "2026-07-16T01:00:53Z",
-                 *       "opens": "2026-07-08T01:00:53Z"
+                 *       "closes": "2026-07-16T01:00:29Z",
+                 *       "opens": "2026-07-08T01:00:29Z"
                  *     }
                  */
                 "application/json": components["schemas"]["Announcement"];
@@ -26340,12 +26340,12 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
-                     *         "published_at": "2026-06-11T01:00:52.911Z"
+                     *         "published_at": "2026-06-11T01:00:28.872Z"
                      *       },
-                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "community": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:48.063Z",
-                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "created_at": "2026-06-01T01:00:24.956Z",
+                     *       "id": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -26415,15 +26415,15 @@ export interface operations {
                      *       ],
                      *       "late": [],
                      *       "meeting": {
-                     *         "announced_at": "2026-06-21T01:00:53.547Z",
-                     *         "closes": "2026-07-16T01:00:53Z",
-                     *         "opens": "2026-07-08T01:00:53Z",
-                     *         "package": "7dde0acfc9d48dbfd484227ac192c2350ee5821d5c78afa2d37aef219c4015c0"
+                     *         "announced_at": "2026-06-21T01:00:29.467Z",
+                     *         "closes": "2026-07-16T01:00:29Z",
+                     *         "opens": "2026-07-08T01:00:29Z",
+                     *         "package": "e95a35ed0de01007405112616d9ca2d95f7ba837f9a4ea001367a0e642c31f49"
                      *       },
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:48.431Z",
+                     *           "began": "2026-06-01T01:00:25.204Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -26435,7 +26435,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-11T01:00:53.262Z",
+                     *           "began": "2026-06-11T01:00:29.239Z",
                      *           "ends": "2026-06-18T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
@@ -26447,7 +26447,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-21T01:00:53.547Z",
+                     *           "began": "2026-06-21T01:00:29.467Z",
                      *           "ends": "2026-07-06T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2026-07-06",
@@ -26459,8 +26459,8 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-08T01:00:53Z",
-                     *           "ends": "2026-07-16T01:00:53Z",
+                     *           "began": "2026-07-08T01:00:29Z",
+                     *           "ends": "2026-07-16T01:00:29Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
@@ -26472,13 +26472,13 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
+                     *         "digest": "5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:48.152Z"
+                     *         "published_at": "2026-06-01T01:00:25.011Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -26592,8 +26592,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "pairing": "0826",
-                 *       "serial": "2APY-VVDE"
+                 *       "pairing": "2136",
+                 *       "serial": "DYEX-80A3"
                  *     }
                  */
                 "application/json": components["schemas"]["Attestation"];
@@ -26701,8 +26701,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "pairing": "0826",
-                 *       "serial": "2APY-VVDE"
+                 *       "pairing": "2136",
+                 *       "serial": "DYEX-80A3"
                  *     }
                  */
                 "application/json": components["schemas"]["Attestation"];
@@ -28066,27 +28066,27 @@ export interface operations {
                      * @example {
                      *       "items": [
                      *         {
-                     *           "created_at": "2026-06-11T01:00:33Z",
-                     *           "id": "019eb431-f368-7bdb-9e02-d03f7f500db8",
-                     *           "number": "RMWM0D0Z",
+                     *           "created_at": "2026-06-11T01:00:25.934Z",
+                     *           "id": "019eb431-d7ce-7b62-8c42-09310ae9f948",
+                     *           "number": "V33R8ASQ",
                      *           "origin": "self_nominated",
                      *           "own_review": "not_given",
                      *           "standing": "accepted",
                      *           "version": 3
                      *         },
                      *         {
-                     *           "created_at": "2026-06-11T01:00:33.711Z",
-                     *           "id": "019eb431-f62f-708c-a8a9-ecba6c75881e",
-                     *           "number": "2NB4AQMJ",
+                     *           "created_at": "2026-06-11T01:00:26.544Z",
+                     *           "id": "019eb431-da30-7ffc-896e-8b42720e0ed3",
+                     *           "number": "D76VEJAQ",
                      *           "origin": "self_nominated",
                      *           "own_review": "not_given",
                      *           "standing": "accepted",
                      *           "version": 3
                      *         }
                      *       ],
-                     *       "next": "WyIwMTllYjQzMS1mNjJmLTcwOGMtYThhOS1lY2JhNmM3NTg4MWUiXQ",
+                     *       "next": "WyIwMTllYjQzMS1kYTMwLTdmZmMtODk2ZS04YjQyNzIwZTBlZDMiXQ",
                      *       "unchecked_forms": 0,
-                     *       "unchecked_forms_path": "/api/v1/communities/019e80b2-5447-7577-a3ef-9217f13ed9e0/polls/1Abzv9RHvGkYZNyw5hXDhj/nominations/forms"
+                     *       "unchecked_forms_path": "/api/v1/communities/019e80b2-391a-7309-9988-c1af6321f646/polls/a5FvgLrp5JchHM9mUa6R4c/nominations/forms"
                      *     }
                      */
                     "application/json": {
@@ -28227,10 +28227,10 @@ export interface operations {
                      *             "stair": "1"
                      *           },
                      *           "nomination": {
-                     *             "created_at": "2026-07-16T01:00:52.527Z",
-                     *             "id": "019f6870-d3af-7270-8077-a377cd45c294",
+                     *             "created_at": "2026-07-16T01:00:39.844Z",
+                     *             "id": "019f6870-a224-74d9-8984-3854fd1513c4",
                      *             "name": "丁文华",
-                     *             "number": "DCZE5QH3",
+                     *             "number": "B0W4P5B2",
                      *             "origin": "self_nominated",
                      *             "standing": "in_review",
                      *             "version": 1
@@ -28402,9 +28402,9 @@ export interface operations {
                     /**
                      * @example {
                      *       "nomination": {
-                     *         "created_at": "2026-06-11T01:00:49.195Z",
-                     *         "id": "019eb432-32ab-79f2-a1cf-3128b5731f74",
-                     *         "number": "WJV62AEZ",
+                     *         "created_at": "2026-06-11T01:00:25.934Z",
+                     *         "id": "019eb431-d7ce-7b62-8c42-09310ae9f948",
+                     *         "number": "V33R8ASQ",
                      *         "origin": "self_nominated",
                      *         "standing": "in_review",
                      *         "version": 1
@@ -28733,9 +28733,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "created_at": "2026-06-11T01:00:49.195Z",
-                     *       "id": "019eb432-32ab-79f2-a1cf-3128b5731f74",
-                     *       "number": "WJV62AEZ",
+                     *       "created_at": "2026-06-11T01:00:25.934Z",
+                     *       "id": "019eb431-d7ce-7b62-8c42-09310ae9f948",
+                     *       "number": "V33R8ASQ",
                      *       "origin": "self_nominated",
                      *       "standing": "in_review",
                      *       "version": 2
@@ -28929,8 +28929,8 @@ export interface operations {
                     /**
                      * @example {
                      *       "corrected_by": [],
-                     *       "created_at": "2026-06-01T01:00:48.241Z",
-                     *       "id": "019e80b2-96f1-7cb5-ae87-231302a0727f",
+                     *       "created_at": "2026-06-01T01:00:25.053Z",
+                     *       "id": "019e80b2-3c5d-730d-a7ef-a7d0a56d0639",
                      *       "kind": "roll",
                      *       "missing": [
                      *         {
@@ -28966,7 +28966,7 @@ export interface operations {
                      *         },
                      *         {
                      *           "part": "place_and_way",
-                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38247 。"
+                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:40789 。"
                      *         },
                      *         {
                      *           "part": "objections",
@@ -28988,7 +28988,7 @@ export interface operations {
                      *       "places": [
                      *         "1栋公告栏"
                      *       ],
-                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "poll": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "warnings": [],
                      *       "window": {
                      *         "from": "2026-06-01",
@@ -29127,7 +29127,7 @@ export interface operations {
                  *         },
                  *         {
                  *           "part": "place_and_way",
-                 *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38247 。"
+                 *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:40789 。"
                  *         },
                  *         {
                  *           "part": "objections",
@@ -29169,8 +29169,8 @@ export interface operations {
                     /**
                      * @example {
                      *       "corrected_by": [],
-                     *       "created_at": "2026-06-01T01:00:48.241Z",
-                     *       "id": "019e80b2-96f1-7cb5-ae87-231302a0727f",
+                     *       "created_at": "2026-06-01T01:00:25.053Z",
+                     *       "id": "019e80b2-3c5d-730d-a7ef-a7d0a56d0639",
                      *       "kind": "roll",
                      *       "missing": [],
                      *       "names": [
@@ -29199,7 +29199,7 @@ export interface operations {
                      *         },
                      *         {
                      *           "part": "place_and_way",
-                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38247 。"
+                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:40789 。"
                      *         },
                      *         {
                      *           "part": "objections",
@@ -29221,7 +29221,7 @@ export interface operations {
                      *       "places": [
                      *         "1栋公告栏"
                      *       ],
-                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "poll": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "warnings": [],
                      *       "window": {
                      *         "from": "2026-06-01",
@@ -29366,17 +29366,18 @@ export interface operations {
                     /**
                      * @example {
                      *       "corrected_by": [],
-                     *       "created_at": "2026-06-01T01:00:48.241Z",
-                     *       "digest": "2c1b08f873aaed8704ef42361799e99bac16c59cadb7f2c87bdfdb2ab3a67507",
-                     *       "frozen_at": "2026-06-01T01:00:48.363Z",
+                     *       "created_at": "2026-06-01T01:00:25.053Z",
+                     *       "digest": "1e57a139e5145186d50d40101560301b345e759deb6cf4875b57b9dcab027193",
+                     *       "frozen_at": "2026-06-01T01:00:25.147Z",
                      *       "hung": {
                      *         "interrupted": [],
                      *         "missing": [
                      *           "1栋公告栏"
                      *         ]
                      *       },
-                     *       "id": "019e80b2-96f1-7cb5-ae87-231302a0727f",
+                     *       "id": "019e80b2-3c5d-730d-a7ef-a7d0a56d0639",
                      *       "kind": "roll",
+                     *       "main_place": "1栋公告栏",
                      *       "missing": [],
                      *       "names": [
                      *         "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757"
@@ -29404,7 +29405,7 @@ export interface operations {
                      *         },
                      *         {
                      *           "part": "place_and_way",
-                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:38247 。"
+                     *           "text": "附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:40789 。"
                      *         },
                      *         {
                      *           "part": "objections",
@@ -29426,7 +29427,7 @@ export interface operations {
                      *       "places": [
                      *         "1栋公告栏"
                      *       ],
-                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "poll": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "warnings": [],
                      *       "window": {
                      *         "from": "2026-06-01",
@@ -29560,12 +29561,12 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "at": "2026-06-01T01:00:48.431Z",
-                     *       "id": "019e80b2-97c6-7a7b-b658-a1fe33fce409",
+                     *       "at": "2026-06-01T01:00:25.204Z",
+                     *       "id": "019e80b2-3d0a-7b93-b099-9f18d3a64a13",
                      *       "photo": "001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7",
                      *       "place": "1栋公告栏",
-                     *       "recorded_at": "2026-06-01T01:00:48.454Z",
-                     *       "recorded_by": "019e80b2-9267-703f-881a-5f697a8477a6",
+                     *       "recorded_at": "2026-06-01T01:00:25.226Z",
+                     *       "recorded_by": "019e80b2-399e-7916-bdcf-a4185abce546",
                      *       "seen": "hangs"
                      *     }
                      */
@@ -30055,12 +30056,12 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f",
-                     *         "published_at": "2027-01-03T03:25:33.649Z"
+                     *         "published_at": "2027-01-05T20:02:34.848Z"
                      *       },
-                     *       "community": "01a2d994-b07a-73c9-a87b-ec5bcd3d1560",
+                     *       "community": "01a2e772-3bc0-7802-b0f3-f174f217155f",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2027-01-03T03:25:30.541Z",
-                     *       "id": "pYnx83s8V6TyS3dYFuZnAV",
+                     *       "created_at": "2027-01-05T20:02:33.436Z",
+                     *       "id": "yeZ6d1oiWrmj6xLm3szp6a",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -30118,48 +30119,48 @@ export interface operations {
                      *       ],
                      *       "late": [],
                      *       "meeting": {
-                     *         "announced_at": "2027-01-03T03:25:33.916Z",
-                     *         "closes": "2027-01-03T03:26:43.882Z",
-                     *         "opens": "2027-01-03T03:25:43.882Z",
-                     *         "package": "06b4761e3444acfa8f77155af9b5d29c92ad5b66419065a30356f40768fc6d1c"
+                     *         "announced_at": "2027-01-05T20:02:34.968Z",
+                     *         "closes": "2027-01-05T20:03:44.949Z",
+                     *         "opens": "2027-01-05T20:02:44.949Z",
+                     *         "package": "23157559a51636f71edeb234f5c421e035b6baeaa09fffa421d58e2bd5c78dfb"
                      *       },
                      *       "overrides": [
                      *         {
-                     *           "at": "2027-01-03T03:25:31.602Z",
-                     *           "due": "2027-01-11T16:00:00Z",
+                     *           "at": "2027-01-05T20:02:33.863Z",
+                     *           "due": "2027-01-13T16:00:00Z",
                      *           "period": "roll",
                      *           "reason": "试用，结果不作数。"
                      *         },
                      *         {
-                     *           "at": "2027-01-03T03:25:33.916Z",
-                     *           "due": "2027-01-11T16:00:00Z",
+                     *           "at": "2027-01-05T20:02:34.968Z",
+                     *           "due": "2027-01-13T16:00:00Z",
                      *           "period": "candidates",
                      *           "reason": "试用，结果不作数。"
                      *         },
                      *         {
-                     *           "at": "2027-01-03T03:25:33.916Z",
-                     *           "due": "2027-01-18T16:00:00Z",
+                     *           "at": "2027-01-05T20:02:34.968Z",
+                     *           "due": "2027-01-21T16:00:00Z",
                      *           "period": "notice",
                      *           "reason": "试用，结果不作数。"
                      *         },
                      *         {
-                     *           "at": "2027-01-03T03:25:33.916Z",
-                     *           "due": "2027-01-08T03:25:43.882Z",
+                     *           "at": "2027-01-05T20:02:34.968Z",
+                     *           "due": "2027-01-10T20:02:44.949Z",
                      *           "period": "vote_window",
                      *           "reason": "试用，结果不作数。"
                      *         },
                      *         {
-                     *           "at": "2027-01-03T03:25:36.253Z",
+                     *           "at": "2027-01-05T20:02:36.208Z",
                      *           "period": "notice",
                      *           "reason": "试用，结果不作数。"
                      *         }
                      *       ],
                      *       "periods": [
                      *         {
-                     *           "began": "2027-01-03T03:25:31.518Z",
-                     *           "ends": "2027-01-11T16:00:00Z",
+                     *           "began": "2027-01-05T20:02:33.796Z",
+                     *           "ends": "2027-01-13T16:00:00Z",
                      *           "lacks_photos": false,
-                     *           "last_day": "2027-01-11",
+                     *           "last_day": "2027-01-13",
                      *           "name": {
                      *             "en": "the roll display period",
                      *             "zh": "名册公示期"
@@ -30168,10 +30169,10 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2027-01-03T03:25:33.649Z",
-                     *           "ends": "2027-01-11T16:00:00Z",
+                     *           "began": "2027-01-05T20:02:34.848Z",
+                     *           "ends": "2027-01-13T16:00:00Z",
                      *           "lacks_photos": false,
-                     *           "last_day": "2027-01-11",
+                     *           "last_day": "2027-01-13",
                      *           "name": {
                      *             "en": "the candidate display period",
                      *             "zh": "候选人公示期"
@@ -30180,10 +30181,10 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2027-01-03T03:25:33.916Z",
-                     *           "ends": "2027-01-18T16:00:00Z",
+                     *           "began": "2027-01-05T20:02:34.968Z",
+                     *           "ends": "2027-01-21T16:00:00Z",
                      *           "lacks_photos": true,
-                     *           "last_day": "2027-01-18",
+                     *           "last_day": "2027-01-21",
                      *           "name": {
                      *             "en": "the meeting notice period",
                      *             "zh": "会议公告期"
@@ -30192,10 +30193,10 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2027-01-03T03:25:43.882Z",
-                     *           "ends": "2027-01-03T03:26:43.882Z",
+                     *           "began": "2027-01-05T20:02:44.949Z",
+                     *           "ends": "2027-01-05T20:03:44.949Z",
                      *           "lacks_photos": false,
-                     *           "last_day": "2027-01-03",
+                     *           "last_day": "2027-01-06",
                      *           "name": {
                      *             "en": "the voting period",
                      *             "zh": "投票期"
@@ -30205,13 +30206,13 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "afc8042cf0196cc71066a9aada2e2bdcb2b12aac392cd6551a3edd6324573236",
+                     *         "digest": "42d7741324990ae243d3b2369c8c17a40f48d4044b47c19e132b74a8de6b1254",
                      *         "masked_digest": "b94976305744b677322148ccd6149a14933b26f2d6c5ef4eccd160e17e7b87d8",
-                     *         "published_at": "2027-01-03T03:25:31.518Z"
+                     *         "published_at": "2027-01-05T20:02:33.796Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -30310,10 +30311,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "community": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:48.063Z",
-                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "created_at": "2026-06-01T01:00:24.956Z",
+                     *       "id": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -30330,7 +30331,7 @@ export interface operations {
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:48.431Z",
+                     *           "began": "2026-06-01T01:00:25.204Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -30343,13 +30344,13 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
+                     *         "digest": "5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:48.152Z"
+                     *         "published_at": "2026-06-01T01:00:25.011Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -30488,15 +30489,15 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "digest": "52a2089eef35d6db47ea0da0b7da67652b4c51f3c3b779a838957cf5673c7614",
+                     *       "digest": "ec88de55d986b0c723c3c7ab4e2d06c9041deaacfbd4b685bc3a31524c848ef2",
                      *       "due": [
                      *         {
                      *           "action": "open",
-                     *           "at": "2026-07-08T01:00:53Z"
+                     *           "at": "2026-07-08T01:00:29Z"
                      *         }
                      *       ],
-                     *       "phi": "5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU",
-                     *       "prepared_at": "2026-06-21T01:00:55.462Z",
+                     *       "phi": "zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ",
+                     *       "prepared_at": "2026-06-21T01:00:30.58Z",
                      *       "service_key": false
                      *     }
                      */
@@ -31733,12 +31734,12 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
-                     *         "published_at": "2026-06-11T01:00:52.911Z"
+                     *         "published_at": "2026-06-11T01:00:28.872Z"
                      *       },
-                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "community": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:48.063Z",
-                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "created_at": "2026-06-01T01:00:24.956Z",
+                     *       "id": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -31810,7 +31811,7 @@ export interface operations {
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:48.431Z",
+                     *           "began": "2026-06-01T01:00:25.204Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -31822,7 +31823,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-11T01:00:52.911Z",
+                     *           "began": "2026-06-11T01:00:28.872Z",
                      *           "ends": "2026-06-18T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2026-06-18",
@@ -31835,13 +31836,13 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
+                     *         "digest": "5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:48.152Z"
+                     *         "published_at": "2026-06-01T01:00:25.011Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -31954,12 +31955,12 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
-                     *         "published_at": "2026-06-11T01:00:52.911Z"
+                     *         "published_at": "2026-06-11T01:00:28.872Z"
                      *       },
-                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "community": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:48.063Z",
-                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "created_at": "2026-06-01T01:00:24.956Z",
+                     *       "id": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -32029,15 +32030,15 @@ export interface operations {
                      *       ],
                      *       "late": [],
                      *       "meeting": {
-                     *         "announced_at": "2026-06-21T01:00:53.547Z",
-                     *         "closes": "2026-07-16T01:00:53Z",
-                     *         "opens": "2026-07-08T01:00:53Z",
-                     *         "package": "7dde0acfc9d48dbfd484227ac192c2350ee5821d5c78afa2d37aef219c4015c0"
+                     *         "announced_at": "2026-06-21T01:00:29.467Z",
+                     *         "closes": "2026-07-16T01:00:29Z",
+                     *         "opens": "2026-07-08T01:00:29Z",
+                     *         "package": "e95a35ed0de01007405112616d9ca2d95f7ba837f9a4ea001367a0e642c31f49"
                      *       },
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:48.431Z",
+                     *           "began": "2026-06-01T01:00:25.204Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -32049,7 +32050,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-11T01:00:53.262Z",
+                     *           "began": "2026-06-11T01:00:29.239Z",
                      *           "ends": "2026-06-18T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
@@ -32061,7 +32062,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-21T01:00:53.782Z",
+                     *           "began": "2026-06-21T01:00:29.678Z",
                      *           "ends": "2026-07-06T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-06",
@@ -32073,8 +32074,8 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-08T01:00:53Z",
-                     *           "ends": "2026-07-16T01:00:53Z",
+                     *           "began": "2026-07-08T01:00:29Z",
+                     *           "ends": "2026-07-16T01:00:29Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
@@ -32085,7 +32086,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-16T01:01:09.155Z",
+                     *           "began": "2026-07-16T01:00:38.017Z",
                      *           "ends": "2026-07-20T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-20",
@@ -32097,7 +32098,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-16T01:01:09.655Z",
+                     *           "began": "2026-07-16T01:00:38.229Z",
                      *           "ends": "2026-07-23T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2026-07-23",
@@ -32109,7 +32110,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-16T01:01:09.155Z",
+                     *           "began": "2026-07-16T01:00:38.017Z",
                      *           "ends": "2026-08-17T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-08-17",
@@ -32122,13 +32123,13 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
+                     *         "digest": "5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:48.152Z"
+                     *         "published_at": "2026-06-01T01:00:25.011Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -32239,7 +32240,7 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "roll_version": "019e80b2-9615-7a6e-a49b-58538519fc86"
+                 *       "roll_version": "019e80b2-3bdb-7e06-8754-219a561f067a"
                  *     }
                  */
                 "application/json": components["schemas"]["Publication"];
@@ -32255,10 +32256,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "community": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:48.063Z",
-                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "created_at": "2026-06-01T01:00:24.956Z",
+                     *       "id": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "items": [
                      *         {
                      *           "alternates": 0,
@@ -32275,7 +32276,7 @@ export interface operations {
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:48.152Z",
+                     *           "began": "2026-06-01T01:00:25.011Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": true,
                      *           "last_day": "2026-06-08",
@@ -32288,13 +32289,13 @@ export interface operations {
                      *         }
                      *       ],
                      *       "roll": {
-                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
+                     *         "digest": "5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:48.152Z"
+                     *         "published_at": "2026-06-01T01:00:25.011Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -32592,9 +32593,9 @@ export interface operations {
                      *       "next": {
                      *         "action": "publish_roll",
                      *         "blockers": [],
-                     *         "earliest": "2026-07-16T01:00:52.226Z",
+                     *         "earliest": "2026-07-16T01:00:39.619Z",
                      *         "ready": true,
-                     *         "roll_version": "019e80b2-570b-7c5d-96d2-3a220b97aae3"
+                     *         "roll_version": "019e80b2-3bdb-7e06-8754-219a561f067a"
                      *       },
                      *       "plan": [
                      *         {
@@ -32664,7 +32665,7 @@ export interface operations {
                      *             "en": "draft",
                      *             "zh": "草案"
                      *           },
-                     *           "reached_at": "2026-07-16T01:00:52.182Z",
+                     *           "reached_at": "2026-07-16T01:00:39.581Z",
                      *           "state": "draft"
                      *         },
                      *         {
@@ -32886,7 +32887,7 @@ export interface operations {
                      *             "issuer": "青竹街道办事处",
                      *             "number": "青街决〔2026〕1号"
                      *           },
-                     *           "proposed_at": "2026-07-16T01:00:51.584Z",
+                     *           "proposed_at": "2026-07-16T01:00:39.126Z",
                      *           "proposed_by": "周组长",
                      *           "reason": "会议通知没有送达全体业主。",
                      *           "seals_broken": false,
@@ -32986,7 +32987,7 @@ export interface operations {
                      *             "issuer": "青竹街道办事处",
                      *             "number": "青街决〔2026〕1号"
                      *           },
-                     *           "proposed_at": "2026-07-16T01:00:51.584Z",
+                     *           "proposed_at": "2026-07-16T01:00:39.126Z",
                      *           "proposed_by": "周组长",
                      *           "reason": "会议通知没有送达全体业主。",
                      *           "seals_broken": false,
@@ -33083,7 +33084,7 @@ export interface operations {
                      *       "proposals": [],
                      *       "rulings": [
                      *         {
-                     *           "confirmed_at": "2026-07-16T01:00:52.018Z",
+                     *           "confirmed_at": "2026-07-16T01:00:39.401Z",
                      *           "confirmed_by": "钱运维",
                      *           "items": [
                      *             0
@@ -33094,7 +33095,7 @@ export interface operations {
                      *             "issuer": "青竹街道办事处",
                      *             "number": "青街决〔2026〕1号"
                      *           },
-                     *           "proposed_at": "2026-07-16T01:00:51.584Z",
+                     *           "proposed_at": "2026-07-16T01:00:39.126Z",
                      *           "proposed_by": "周组长",
                      *           "reason": "会议通知没有送达全体业主。",
                      *           "seals_broken": false,
@@ -33247,7 +33248,7 @@ export interface operations {
                      *             "issuer": "青竹街道办事处",
                      *             "number": "青街决〔2026〕1号"
                      *           },
-                     *           "proposed_at": "2026-07-16T01:00:51.584Z",
+                     *           "proposed_at": "2026-07-16T01:00:39.126Z",
                      *           "proposed_by": "周组长",
                      *           "reason": "会议通知没有送达全体业主。",
                      *           "seals_broken": false,
@@ -33778,81 +33779,81 @@ export interface operations {
                      *         {
                      *           "area": 7050,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#t56os-6R74jv-XAB6F-Dd4VCy.M85B9NHC",
+                     *           "link": "http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#2XtkT-hUsYM7-2cpeW-RfMguc.VKJHPW91",
                      *           "name": "丁**",
                      *           "number": 1,
                      *           "room": "1-1-101",
-                     *           "serial": "M85B-9NHC",
+                     *           "serial": "VKJH-PW91",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 8900,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#6PFL5-nzLmAA-RSYej-qsYyTi.HJRR98W2",
+                     *           "link": "http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#eZvRA-H8LKmh-hWWmJ-p5ttvf.5F7X4V2X",
                      *           "name": "王**",
                      *           "number": 2,
                      *           "room": "1-1-102",
-                     *           "serial": "HJRR-98W2",
+                     *           "serial": "5F7X-4V2X",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 7050,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#FLeBq-Qr6oPw-A9smg-3btAgG.DQ62K61G",
+                     *           "link": "http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#oY6zT-PNZPL6-VSYpA-Kmrrp4.D250E04D",
                      *           "name": "叶**",
                      *           "number": 3,
                      *           "room": "1-1-201",
-                     *           "serial": "DQ62-K61G",
+                     *           "serial": "D250-E04D",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 8900,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#LnGH4-VvAzn3-HrazJ-K8mkz2.XAAT053Z",
+                     *           "link": "http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#6R6z5-gRqqkS-YXmi6-rc2uKy.B2X995RX",
                      *           "name": "刘**",
                      *           "number": 4,
                      *           "room": "1-1-202",
-                     *           "serial": "XAAT-053Z",
+                     *           "serial": "B2X9-95RX",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 7050,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#n4oFZ-j4jmUv-dyCce-DCmQsS.FZDEQTEZ",
+                     *           "link": "http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#wPmHL-agjtkG-DFiVt-dSBdvU.JFVMR370",
                      *           "name": "李**",
                      *           "number": 5,
                      *           "room": "1-1-301",
-                     *           "serial": "FZDE-QTEZ",
+                     *           "serial": "JFVM-R370",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 8900,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#719A2-N912pw-2FjhA-63qYbm.CAF7WP69",
+                     *           "link": "http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#sH2xB-zqPpWs-jUpFm-EnHdtW.79ZYV8FM",
                      *           "name": "陈**",
                      *           "number": 6,
                      *           "room": "1-1-302",
-                     *           "serial": "CAF7-WP69",
+                     *           "serial": "79ZY-V8FM",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 7050,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#hyGt8-T7UL6p-2XyA8-Vp5cye.KJ2C59VG",
+                     *           "link": "http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#poVB6-9H4Yd9-yNAGy-VDrwL6.J8YR8WNT",
                      *           "name": "林**",
                      *           "number": 7,
                      *           "room": "1-1-401",
-                     *           "serial": "KJ2C-59VG",
+                     *           "serial": "J8YR-8WNT",
                      *           "stair": "1"
                      *         },
                      *         {
                      *           "area": 8900,
                      *           "building": "1",
-                     *           "link": "http://127.0.0.1:38247/v/vAZRf7Q3o56kqdovh9b3WG#8b6Hb-DznP7z-id9dy-dAX217.EBTYCKK3",
+                     *           "link": "http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#Vpirn-CWjxfU-A3ige-pLndue.PMSF0SF0",
                      *           "name": "赵**",
                      *           "number": 8,
                      *           "room": "1-1-402",
-                     *           "serial": "EBTY-CKK3",
+                     *           "serial": "PMSF-0SF0",
                      *           "stair": "1"
                      *         }
                      *       ]
@@ -34191,13 +34192,13 @@ export interface operations {
                      * @example {
                      *       "invitations": [
                      *         {
-                     *           "expires_at": "2027-01-10T03:25:30.586Z",
-                     *           "link": "http://127.0.0.1:40511/invite#cKm0_T_K-WwyHFw58DssX08IA4_CO4GNFYdRCoiQTOI",
+                     *           "expires_at": "2027-01-12T20:02:33.472Z",
+                     *           "link": "http://127.0.0.1:40481/invite#UQzAxjq1UWiU7xU9Jdw72u9kfDI3_MvNBoPZqzyRexs",
                      *           "place": 2
                      *         },
                      *         {
-                     *           "expires_at": "2027-01-10T03:25:30.586Z",
-                     *           "link": "http://127.0.0.1:40511/invite#p3cnoRBuExxtbxTczt-KkYoSO7IiaPU547k4A5c7Gh8",
+                     *           "expires_at": "2027-01-12T20:02:33.472Z",
+                     *           "link": "http://127.0.0.1:40481/invite#VRb-ggBxOAoHMdC55r5rVgvWgy9k78yAPW9PXDnrIJk",
                      *           "place": 3
                      *         }
                      *       ]
@@ -34273,7 +34274,7 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "link": "http://127.0.0.1:40511/trustee#9w_RZt0psgFWzQj5tQ7uKAXD3TX5oLqNOVygc2AM3vQ",
+                     *       "link": "http://127.0.0.1:40481/trustee#7KIvcG0vE0E3ZWLcHf-o6IXKmKFZtAgp5ZAAPXf9c60",
                      *       "name": "周明",
                      *       "place": 1
                      *     }
@@ -34609,17 +34610,17 @@ export interface operations {
                      * @example {
                      *       "links": [
                      *         {
-                     *           "link": "http://127.0.0.1:38247/trustee#KJV84KdqFCrqUWPcHbbLKEbBHotefCXvaJontjBh-tg",
+                     *           "link": "http://127.0.0.1:40789/trustee#CkQUPjOguC6pE6JEnHv-ZFxoO2dF1HqRXTdBfbujPXw",
                      *           "name": "街道办事处",
                      *           "place": 1
                      *         },
                      *         {
-                     *           "link": "http://127.0.0.1:38247/trustee#v9oP1yQrp3Qq2f-DXR6Jewnbz9CGnnrR2ihfY-2SNvM",
+                     *           "link": "http://127.0.0.1:40789/trustee#b6rR25sRaYXnKasVj_6GsV0gGKIKCuPkfXI8NZ9Qjhw",
                      *           "name": "社区居民委员会",
                      *           "place": 2
                      *         },
                      *         {
-                     *           "link": "http://127.0.0.1:38247/trustee#IQoDd5HyxxZ4WK7GLnDMzWeizvWvdC85eaWtd1T0gfg",
+                     *           "link": "http://127.0.0.1:40789/trustee#nv-G8h4Ey37iSfmEdXFcKRDki7zP6u3YpNem9UdN-B0",
                      *           "name": "业主代表",
                      *           "place": 3
                      *         }
@@ -35133,9 +35134,9 @@ export interface operations {
                      * @example {
                      *       "because": "业主同意由系统制作",
                      *       "changed_phones": 1,
-                     *       "frozen_at": "2026-06-21T01:00:55.387Z",
+                     *       "frozen_at": "2026-06-21T01:00:30.514Z",
                      *       "made_by": "service",
-                     *       "roll_version": "019e80b2-9615-7a6e-a49b-58538519fc86",
+                     *       "roll_version": "019e80b2-3bdb-7e06-8754-219a561f067a",
                      *       "voters": 8,
                      *       "waiting": 0
                      *     }
@@ -35862,11 +35863,11 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "base": "019e80b2-9615-7a6e-a49b-58538519fc86",
-                     *       "begun_at": "2026-07-16T01:01:11.001Z",
-                     *       "begun_by": "019e80b2-9267-703f-881a-5f697a8477a6",
+                     *       "base": "019e80b2-3bdb-7e06-8754-219a561f067a",
+                     *       "begun_at": "2026-07-16T01:00:38.827Z",
+                     *       "begun_by": "019e80b2-399e-7916-bdcf-a4185abce546",
                      *       "file_digest": "9637e8320d85c5d9b613284702198f63fd7820aebf7c572b3550fae07acc1484",
-                     *       "id": "019f6871-1bd9-7c38-9026-5dbb8f791bc4",
+                     *       "id": "019f6870-9e2b-70e5-a685-fc897c6b0025",
                      *       "state": "open"
                      *     }
                      */
@@ -36013,10 +36014,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "begun_at": "2026-06-01T01:00:47.823Z",
-                     *       "begun_by": "019e80b2-9267-703f-881a-5f697a8477a6",
+                     *       "begun_at": "2026-06-01T01:00:24.773Z",
+                     *       "begun_by": "019e80b2-399e-7916-bdcf-a4185abce546",
                      *       "file_digest": "7b343f3d6e4fbd45ceb232bd810235ce9aa05d2264cd1b1c09ff550a31a2ceaa",
-                     *       "id": "019e80b2-954f-7e9a-8449-8519392e82d6",
+                     *       "id": "019e80b2-3b45-70ef-a2b0-12e12b503223",
                      *       "state": "open"
                      *     }
                      */
@@ -36379,7 +36380,7 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "id": "01a2d994-b195-78b5-9022-1d1da0d36ffd",
+                     *       "id": "01a2e772-3ce9-7643-80f9-2e8ce2f5300c",
                      *       "rows": 6,
                      *       "waiting": 0
                      *     }
@@ -36990,10 +36991,10 @@ export interface operations {
                      *       "changed": true,
                      *       "is_new_version": true,
                      *       "version": {
-                     *         "digest": "d76e5d008c95bec3d6f4feabb1221bf846213e9533847ba1f2bf95b6555430ff",
-                     *         "id": "019e80b2-958b-7e9a-9244-81475ce57844",
-                     *         "made_at": "2026-06-01T01:00:47.886Z",
-                     *         "made_by": "019e80b2-9267-703f-881a-5f697a8477a6",
+                     *         "digest": "5933462829b0b79fb2d06dfa3719e02af6c7cdf9401ca4e858e908820afc28de",
+                     *         "id": "019e80b2-3b6e-704c-9152-ca7af479bd85",
+                     *         "made_at": "2026-06-01T01:00:24.82Z",
+                     *         "made_by": "019e80b2-399e-7916-bdcf-a4185abce546",
                      *         "masked_digest": "3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1",
                      *         "number": 1,
                      *         "origin": "import",
@@ -37194,7 +37195,8 @@ export interface operations {
                      *         {
                      *           "area_centi_m2": 7050,
                      *           "building": "1",
-                     *           "id": "019e80b2-5678-7952-87d3-cf12b931e006",
+                     *           "id": "019e80b2-3b6e-7b66-954c-7c4d74bf13dd",
+                     *           "link": "/api/v1/communities/019e80b2-391a-7309-9988-c1af6321f646/roll/flats/1/1/101",
                      *           "names": "丁**",
                      *           "room": "101",
                      *           "stair": "1",
@@ -37275,11 +37277,11 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "digest": "bf1e5ccf6998847d3e4af2af8dd230988cc9881f06c1d8a81a1b935506e4508a",
-                     *       "id": "019f6870-d306-7c51-89ec-e37d2ce3b37f",
-                     *       "made_at": "2026-07-16T01:00:52.358Z",
-                     *       "made_by": "019e80b2-5517-7348-be40-4713e2d628eb",
-                     *       "masked_digest": "c092cd88391e8ba31f9f1d6b94c6390241e4ab7f91d94774c9be05adc5a89bb6",
+                     *       "digest": null,
+                     *       "id": "019f6870-a1a6-753a-9891-6bcbda0840cc",
+                     *       "made_at": "2026-07-16T01:00:39.718Z",
+                     *       "made_by": "019e80b2-399e-7916-bdcf-a4185abce546",
+                     *       "masked_digest": null,
                      *       "number": 3,
                      *       "origin": "amendment",
                      *       "parking": 0,
@@ -39240,8 +39242,8 @@ export interface operations {
                  * @example {
                  *       "login": "operator",
                  *       "name": "钱运维",
-                 *       "password": "LaoNxjA4xzuqXyIKw2k-d0Y0",
-                 *       "secret": "HYFsGUEO54KuiMlDuVTAXlxltMs9-JJ2VB2bQnWL5eg"
+                 *       "password": "E3ZZtaMXIMHx5PApdUYx3Azz",
+                 *       "secret": "sZ4WZ9LOk8xV4kpY_rbkZdS1IIysxGpUFCeYNWGeZAk"
                  *     }
                  */
                 "application/json": components["schemas"]["Accept"];
@@ -39256,7 +39258,7 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "account": "019e80b2-905a-7a55-8990-e3d17a784f7f"
+                     *       "account": "019e80b2-38e2-7364-a591-83007362e6ac"
                      *     }
                      */
                     "application/json": components["schemas"]["Accepted"];
@@ -39320,7 +39322,7 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "secret": "wwpfOhMnwrkMoLfpIqzDHyTbdawcft2cs3u0-tkURLs"
+                 *       "secret": "H-ra08BpIHpiSmSq3VN-9iOsFAd6f0LgkYEVhadVQ78"
                  *     }
                  */
                 "application/json": components["schemas"]["Join"];
@@ -39852,7 +39854,7 @@ export interface operations {
                 /**
                  * @example {
                  *       "name": "物业系统",
-                 *       "password": "4BTrFUe3p1AzC-ZiaCJuTrP8",
+                 *       "password": "E3ZZtaMXIMHx5PApdUYx3Azz",
                  *       "read_only": true
                  *     }
                  */
@@ -39868,8 +39870,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "id": "019f6870-cf6e-7662-ab8c-d7a4eb525ff0",
-                     *       "token": "yepiao_KWIVF5Wp2xXextqZbn2kRqwweSPLBtLtWVOmJRea_Mo"
+                     *       "id": "019f6870-9efd-7a2f-bae2-40dfa7806301",
+                     *       "token": "yepiao_tIgC_UjcJP_Kbvglfce_OaYMNk4CyBpOmmUCYklfmbc"
                      *     }
                      */
                     "application/json": components["schemas"]["CreatedProgramToken"];
@@ -40648,9 +40650,9 @@ export interface operations {
                     /**
                      * @example {
                      *       "bytes": 629,
-                     *       "created_at": "2026-06-01T01:00:47.957Z",
+                     *       "created_at": "2026-06-01T01:00:24.872Z",
                      *       "digest": "001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7",
-                     *       "id": "019e80b2-95d5-7153-b13e-2cabe0b65b72",
+                     *       "id": "019e80b2-3ba8-778f-878b-b96634f11972",
                      *       "media": "image/jpeg"
                      *     }
                      */
@@ -41244,8 +41246,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "number": "51KA-JS0F",
-                     *       "secret": "-RobahrJhZpLKKKcRPCFBV3zW9F5Hjx_8LS9gt-8w_k"
+                     *       "number": "KGPE-JJA2",
+                     *       "secret": "A_xnuY2fUDOL_7YHd1ZvyuGI7j4OV7l13S0_KFrngwk"
                      *     }
                      */
                     "application/json": components["schemas"]["ClaimMade"];
@@ -43411,14 +43413,14 @@ export interface operations {
                      * @example {
                      *       "candidates": {
                      *         "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
-                     *         "published_at": "2026-06-11T01:00:52.911Z"
+                     *         "published_at": "2026-06-11T01:00:28.872Z"
                      *       },
                      *       "changed_phones": 1,
-                     *       "community": "019e80b2-919d-7225-84ce-ce20259cc438",
+                     *       "community": "019e80b2-391a-7309-9988-c1af6321f646",
                      *       "community_name": "青竹园小区",
                      *       "convener": "preparatory_group",
-                     *       "created_at": "2026-06-01T01:00:48.063Z",
-                     *       "id": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "created_at": "2026-06-01T01:00:24.956Z",
+                     *       "id": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "identity_checks": 0,
                      *       "items": [
                      *         {
@@ -43489,15 +43491,15 @@ export interface operations {
                      *       ],
                      *       "late": [],
                      *       "meeting": {
-                     *         "announced_at": "2026-06-21T01:00:53.547Z",
-                     *         "closes": "2026-07-16T01:00:53Z",
-                     *         "opens": "2026-07-08T01:00:53Z",
-                     *         "package": "7dde0acfc9d48dbfd484227ac192c2350ee5821d5c78afa2d37aef219c4015c0"
+                     *         "announced_at": "2026-06-21T01:00:29.467Z",
+                     *         "closes": "2026-07-16T01:00:29Z",
+                     *         "opens": "2026-07-08T01:00:29Z",
+                     *         "package": "e95a35ed0de01007405112616d9ca2d95f7ba837f9a4ea001367a0e642c31f49"
                      *       },
                      *       "overrides": [],
                      *       "periods": [
                      *         {
-                     *           "began": "2026-06-01T01:00:48.431Z",
+                     *           "began": "2026-06-01T01:00:25.204Z",
                      *           "ends": "2026-06-08T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
@@ -43509,7 +43511,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-11T01:00:53.262Z",
+                     *           "began": "2026-06-11T01:00:29.239Z",
                      *           "ends": "2026-06-18T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
@@ -43521,7 +43523,7 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-06-21T01:00:53.782Z",
+                     *           "began": "2026-06-21T01:00:29.678Z",
                      *           "ends": "2026-07-06T16:00:00Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-06",
@@ -43533,8 +43535,8 @@ export interface operations {
                      *           "waits_for_notice": false
                      *         },
                      *         {
-                     *           "began": "2026-07-08T01:00:53Z",
-                     *           "ends": "2026-07-16T01:00:53Z",
+                     *           "began": "2026-07-08T01:00:29Z",
+                     *           "ends": "2026-07-16T01:00:29Z",
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
@@ -43547,13 +43549,13 @@ export interface operations {
                      *       ],
                      *       "record_access": "public",
                      *       "roll": {
-                     *         "digest": "927db46354b6e6797035e6efef400a60bd26d6a7e8019ff3d305022099fb1ad0",
+                     *         "digest": "5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343",
                      *         "masked_digest": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *         "published_at": "2026-06-01T01:00:48.152Z"
+                     *         "published_at": "2026-06-01T01:00:25.011Z"
                      *       },
                      *       "round": 1,
                      *       "rules": {
-                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "digest": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
                      *         "id": "national",
                      *         "name": "全国"
                      *       },
@@ -43676,8 +43678,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "ballot": "{\"election_uuid\":\"vAZRf7Q3o56kqdovh9b3WG\",\"election_hash\":\"5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU\",\"credential\":\"a2d256f7f33958e097fab70e66145c33382a089c25c735902a705da0e84f833d\",\"answers\":[{\"choices\":[{\"alpha\":\"561bec571ee4aee3c5ddd9e3bd125c698851ef8daa69b91b02e9d1ce2ead48ad\",\"beta\":\"87a9ad9148eb2ecd339c98c764ef52b53370277b3233d52a6b03e06f0775705a\"},{\"alpha\":\"c2420bcc6dae8c3b8ee3849fd427d0809a6bfd690b98c5fd0225d0bb9128d5ec\",\"beta\":\"efe8df93d0a62fdbbe2cab36d7f8bf779b44ffed92f99dc26ed933082761abc5\"},{\"alpha\":\"98be073f8e73a23da34893f07fd650048e746e5416bcf6caf17ebb9c670c803c\",\"beta\":\"58d79c05bd0310f3c88140dd1fd2eb52251867ff8518bf599613b4f29294c23c\"},{\"alpha\":\"a8f51f44726be6400b065deed9ad0c21613c95060efce56314f26f4b4c8fd59b\",\"beta\":\"7e4635d250f8ceccf08cf87460acb27112ab4beb08456ce0e764da2090775af3\"},{\"alpha\":\"306077ec957ee85ae91b5cdc4f91821bdb0623769caab0ad200d6ffdc7e2fa4b\",\"beta\":\"20202dec75c37d4dca2d04b5501ff32839523644f4c104cf8c0742b3655ea8e9\"},{\"alpha\":\"03082911888690585eedf7ff58cc4714c23690f0111b418874eaf4fd20040917\",\"beta\":\"f537b29ae14830e32114aff5f7663f5d834df16923935bd511036977090bfb70\"},{\"alpha\":\"a3adf58de65239b54fb1464a1e93bc4e2464aa2ab0785ae8a446866d54b448c0\",\"beta\":\"d66b90aa178db7ff0b8de28cbe7f473b6ba16e407f0ac3484e3ff023e694de0f\"}],\"individual_proofs\":[[{\"challenge\":\"87586985556102272761146377614972124892330078783980836299108219776516674665\",\"response\":\"6027535297673056701558794920319043791521700995256504450006114853733444084133\"},{\"challenge\":\"1181259335058598141189424670147798427887141143312739778566366949038499915586\",\"response\":\"3556955853915542699722122288560719822131999936658597862299748729021531254410\"}],[{\"challenge\":\"1526379261809692109148029646337116466638769430576408314118617100825309139643\",\"response\":\"7013957157192785465207428598145020690326720326488850662164721131017400089944\"},{\"challenge\":\"4759810287475657644613702488502089919258647225510886645059071668281002254415\",\"response\":\"1581083544493378160896273457962185464856693784469797505496346718989433286956\"}],[{\"challenge\":\"5148531943823277153393225428857262794984495645934957775841093068325243976487\",\"response\":\"7134920012308679844954273182514510438869539162164066973126169942363410783975\"},{\"challenge\":\"7112712081633822595732475851435586832472252025476240076893817108354960165846\",\"response\":\"6387066991184955314331786173354617144672837528132409382838349304432392519907\"}],[{\"challenge\":\"1524602856333685135613566143768349001166060856154030429394827031410236414066\",\"response\":\"1997601991320468424133812856308233960139123527936735287103017134446573757292\"},{\"challenge\":\"147980982549307818039101977927856237156696297071076689214299575727437166379\",\"response\":\"5122344830548069911667181880083131513027019973137640722212659455946925562990\"}],[{\"challenge\":\"1753616679522643707536929722503245767346598725045737955991451730100916760472\",\"response\":\"1319468849760503803703724719069776680651648888901282794997401242751832258102\"},{\"challenge\":\"4459146307679895976438602577881208966842132640315414288770362823595248750909\",\"response\":\"2680088023570358113208041696882616286250852326829578491484781047620613704342\"}],[{\"challenge\":\"6262763133355214403915549072137806575334884623534627096903299150869037514115\",\"response\":\"5361784457686645536000545240175543482934984961154205779402633243146785884812\"},{\"challenge\":\"6672006751089133999347174600138642690126034537873256775250751593870555981782\",\"response\":\"712381608013925764843916345451933799664759937851639019999606504906986822492\"}],[{\"challenge\":\"1293351041969057974624808627769469655771956621832386229253091798128554418747\",\"response\":\"4874469451707140232283102252082098126953268358147413871071311557513467280109\"},{\"challenge\":\"1749178015985893202873959927476700947841666553703560417106306075589992446137\",\"response\":\"7026137134513302460300894889533876743470373423983730406478716826726796670333\"}]],\"overall_proof\":[{\"challenge\":\"2290843387694142379371584974966757309134320437466482808321615658560904344918\",\"response\":\"3366661351991751145678324744032697198848705522414826578766213947383881924874\"},{\"challenge\":\"1533998166245481536761667495092789034502815518654486193177856760539812811241\",\"response\":\"2441954176680323559529613890042677941959782114374914625191338742611192557976\"},{\"challenge\":\"6728077689614038427122332135184001443298178763756986216872332373154782097269\",\"response\":\"242785871170672841361647780403847649978895200438435626411317960905592875530\"},{\"challenge\":\"303527423684100378285990106282799259163977560554261099812340143534059884455\",\"response\":\"822915340042188112108903091271312493682667917637459515669416367418567137861\"},{\"challenge\":\"3858969588005078808578302894281418077957801135175789440224393276349598060145\",\"response\":\"6183522442810909554152685836319433869226902982108951709495112072499982634063\"},{\"challenge\":\"3300607323259215681934824061721690496200442603484780519061604404131703686581\",\"response\":\"6026984009541110680247178807568424972877889172802295738170045871726327721699\"}],\"blank_proof\":[{\"challenge\":\"4119979246957316399878311557903607967598925034291557968649144322471160282052\",\"response\":\"242712307051374740790443354907865668650159118131460843741990820482749903961\"},{\"challenge\":\"5878195812095250926166459106857472815972004540988797978782210870098391153432\",\"response\":\"463776098495792008306727998889635149372755758240715352912676800813231074972\"}]}],\"signature\":{\"hash\":\"mA79hLIdenib9SuJjqkpikGFFvH0Su3t461lNMglDQk\",\"proof\":{\"challenge\":\"5265780795228804980751996897446427221169962605604561122595019113550605587754\",\"response\":\"4132217352360688270988257867981281904386139277906362580320873123289400934661\"}}}",
-                 *       "hints": "rL09QyrLxDPJdbPWaAepDBUHt6vsf9/Qcrlz35SR78Fc8UDT+cbVRP5uKcr37XtO6iZrRopniRASAXYv7lcJ0CFr1nBAYlZYw4hs0m1crPinBi9vRyOap2J/7r6lrDYDn+DySziNjz4NhmxbQfFIsUZVZBU0a8d1naCCYD8Um5mXmSF1ZcQOeI/KLlpzJm5H48EtxEO92FSN3ZD3f8etIbh/I8A3MniVg07sTgPhRUUJLxYQt8Ic0ya4rNH+4ek/oVVy/UnKVX9Cnp8eF6GO04sRZ4QWg2PPxhX1+fQ9XSdAwthLLgGlhKOQLWdV9f+ta9WpbB+05uCesUxz7AYYPcakIw9rycDscsyXJqCp6NelyFRY3XheiuZwv1fj+vJIZRkuONtiy2AHGsy7kt4ZC8wjS5TJIzfA6q+aCWwae0ybsYrVji2XCGnuklS+wrzNmp0fxWjQ/Q4l9h8T8s2wn2GrVbOSo1Je9vj/lv3Dp+aMpj6VJ18TjT80p459J7MZPHud9Bpl5v9Wr4NZls+dCHton7SDhReIbGZ566CwlARipjQD7ohJdG11VPiiHE3AG6UxHXcrNWv+U7eQ462OnVQhXECeGzFPzDM73CeTCNGxrLx5XRqrMA4BmqDDBKPK2JuTUmIgjVUqUT0sjx57m1ssV05CZKTafWvnVdZPrKEbNp0difOQfALvW7b3nNfwdmigLx320yKULe7Wst5FLHAqThqPXc/qI2qwKJ4Jy5jk73bsnj1LbRkptnKd6MbSGQ95CHJ1IsXuDuhq4scurqdkLMoY9ALJPoMHkSzxeRuuPwvViMiSNsHF5Q/7eIjdtLazbTReDAZzD4ULYpZsKEK99uKX8Aut7W+BgWTw9vMlHqgIyp1tXGpQFPIZEh3EQJ078iWgeD+90aCo5LKlVTp8z2pjcSOhGQneV4Y90A3AUpqhzD14rBIac0+mwk8YGMyHl/Highb9EbYpEZvZWWRVWBtVistMWhQ+dQb60KjRuCc/GfVWc9OaKzQo38wqX/0ffrI96DU7mRy9wsivLKgW8JkhYjSp8F7HNRH3sqaBWEmYkwoNDaRG1kuytzqHrVZ2YampjMiRM3LfgibfK7t9EnjffGATBcmn9r1W7iQIQFgv7E/QuqWou2J2I7cIFjrqnsDpJfny194VcsdmhVrHE9GPzjlQRSEHHBnON80NNkgpKKwWBE8Hk/uaik7sCKCzxs9wYUts+McAJ03C8aSp9cy0Awl4GqvP7N7cGszYuJj2y9GKBTagsPgnpDhQRHHLfpqriKyURHzKYQLotGc8RhD8EFjDvbktqgdOnfJONcmuEAmL4J41HFp8Cn+FUiz8m0WqrBK6iNDp5MKtwEXuGearlX5WBlfZaZ0Shxl1WXUeIbRe6qEnM5jm+SSbk+6x98HL7BTzokOZpCl+u9915MlMvEozngjCS5A253OyxfxCXAZRADKoYVFx0Oxb3IyoQIYg5ezIWBFVUmrSESas84lMnK8ywxUJBvoZKPeQl5NSWoGqAhE/tVZ0DsA6KOogpGRTbGTrxYYUOpsv9bECCd5sJB5+2p/T6TfvKeMoCUXgzJXqGdGMec9td6w0bCjxcLoWGz2Ll8p06o+KV2wcB+TyhZCnfp6GSKA7ZepPHzLDV2oFhOvKj45goustiahBLw2DTSMjmJEcB5qZ1o/Xt4usDv8N7zMcAo79a/m6u4Q9F72qM6/V8XMfjIA73s0RBP8IpYufoiBN8VyK5lBrKjn+/sQVS2yODXcY/XBFkziHlGXCGftTY9xT5RuenwrIGx48ww5mxdYSAKOrqbj71spfG7E1DEUA2+hX2GwGYz0M77dbE6d7Wa7tebpZKD7OEyt55Le0Jv6Efc42pkQZtGCHFmrbHl3Kfe/xVLhnOxlcCyLxUVhRv+Qlhh1/JPs+MHsgbiI3y9l00jRvU/cQgyzlkbrU7LgCs/7tyIpGaGymO+HRLjFhh4tsRm9D7mz8hn3/MamjGcbjw2JXgx7lp+3C8xLUysZNz0cgDOc7xS/ybKXCdcXwvCHrS7n2gfdFhEQ29zeC7FncPGaIiJbi6iMW30WL66ksjGQIOopATmtfMWSLF4PRrnQ7asBfb8y5ORXno2wT6Ga7u8jCch/+aZ9qN4iGC/SDKX1AYW510Z6QEURBUfedMB5Q0vXps92odTJoy/wY4b2Tecqu1KuDyELyogbBVTkcbaWw7Elf4bkwWlXwjp0vH6t+LllLdgHU+GteSc6zWt/HZrxciiC0LRIDdBvhYFac/HoqQNhVGjchnK7IMd246RFSN/6axwokcYdbeQLTex2YniAcVC3CFq7UlpIYKvgOxlaQXyWBs0V6/Qo5uuA3yvhi0YUONsP0Z/RdyPULQhoILO1MAiJeZbVYnJEnQIW2B97kWrXN+fV8vZF3BAat4HAZOpgpYBhEXnXcEAIJAtIAwqN/pZpBUnZlrhAvahmOqx3ynfk="
+                 *       "ballot": "{\"election_uuid\":\"a5FvgLrp5JchHM9mUa6R4c\",\"election_hash\":\"zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ\",\"credential\":\"b48e00e4fdd1a6829d644c592a344ca287f7c0efa818295f68941d290d17a8e1\",\"answers\":[{\"choices\":[{\"alpha\":\"88de45b485671efff53350e7e4fc9687dd8a819e0a1adc3cfdf3a860faabf2ee\",\"beta\":\"f23d89bca5bd546194f4066e600b66be286be9721718c6d84784c0d56b3e285f\"},{\"alpha\":\"dbde71a3250efc7df9dd95a265617a5f007de19c019490ceb9dabb8290a5f5bb\",\"beta\":\"e52a33d6279cd459dd897b6a708993c0c3590be0db74fdbec2a05132e41445e3\"},{\"alpha\":\"a12e68e1869b3c9ddeb32c81b1721a98dac32a8932b85810ece4639583cda761\",\"beta\":\"56ba72b4121b6a18752ec491f56556dfd33dc82613ec376fa339555d3f3940e8\"},{\"alpha\":\"2a3a85d315587757edf4e76c27170c6192dc2d8fe6df92ee2390c47c33b692c0\",\"beta\":\"85ddf466bfff1152858c191a455a57056b778f3843a1422091b4b5173a2bfc95\"},{\"alpha\":\"e704d1bc35eb7f0a5d8a612ec97d658e313f90c1c1c0a036e4058a74c63262b9\",\"beta\":\"65edfa65a33f8a8893ffc6f5fea346d00e6eba77cc0d6500e31e5f8e91099503\"},{\"alpha\":\"6950ce573905a021159074805c8cf324b1ea763e5170b9f7e43b828cdb610113\",\"beta\":\"ba97077f9bbf4ac11666bbe1e79de2e5fa81f33d0397c7516ae925fb39c1a20d\"},{\"alpha\":\"5ec71c8a31f470083ecb7e5ac0c322ffc7ef32ee6835a26729fdbab2f773a876\",\"beta\":\"9255871bcd6d8496ecb6a0591bad654940f3c5520ba33f6d952da5333c627395\"}],\"individual_proofs\":[[{\"challenge\":\"5373022692110102199145024373449033716313758141896330018537632307734226204935\",\"response\":\"5561894070347140021682168693305091742539866269623997379481412992633156249939\"},{\"challenge\":\"2615824789271774604622063533919143626714886839503639077375572612506974327716\",\"response\":\"1487426040182898724098374912309772411986102028224151445937723665556818049038\"}],[{\"challenge\":\"2970227363256897192850576100237745685695229181848980415438118138764143780260\",\"response\":\"131771269448416405631591469013433008068478701882892840856473877065281795906\"},{\"challenge\":\"4156272262796448619434929998531392127780569403511528822714811312267365677579\",\"response\":\"1500242255627229657419686965580522467732118213619612953735000114315518695739\"}],[{\"challenge\":\"2483641752564480637632647041601010752097701335915986227839927795341861623419\",\"response\":\"2580277562662687106827021071272265823606669206144404967450707817248380318728\"},{\"challenge\":\"3340820517771714239974786209397934267590410566982964403999185224929422773148\",\"response\":\"4125415101123559721925962842754906264202074294422472047030107762646458513771\"}],[{\"challenge\":\"6586355229958721090569277891980464912278519556985250867666738655792141146748\",\"response\":\"2419648214807217589998613698056950768024417893268697553727931309211687684925\"},{\"challenge\":\"5902657070941382320796877315415563034957596264196649119985291984722347347225\",\"response\":\"3181432497624002145061621308062047975564050970131730863733582945530581811852\"}],[{\"challenge\":\"5817669951700036398877287606230298264941312821875531340336525300273660004785\",\"response\":\"5577599021694491223579001144801894738494194684598657108436004857569346405668\"},{\"challenge\":\"4662118544824176749248818434441737715519752594434385696833847746416314188131\",\"response\":\"5151413339869276264895976010973103232869265553825063951094621098042079391843\"}],[{\"challenge\":\"4661459142934775453426527594729187228287616244185831458704976129539276350012\",\"response\":\"5205198382277883226488029806329815014727239112736815238765815366977163873598\"},{\"challenge\":\"6170563143892297795842363189600140987984091005526317521439430371600323569416\",\"response\":\"6886650633509324084489339142871396003328782239004696918142685458088054739905\"}],[{\"challenge\":\"6521507438671664005372475738481112534542768177687156937008716005078058203829\",\"response\":\"4824760872095644201032895668415760042791770561186117273302333889342924720566\"},{\"challenge\":\"3482181367115132282106946733394464411440181200202420569908870234843699201232\",\"response\":\"679471361401125365291890336478935090888531110017799031368445471792068196847\"}]],\"overall_proof\":[{\"challenge\":\"6622600559011367348811011694790240216515788287536996375974912017209989392138\",\"response\":\"3692948370563975770929967230240361794387663520635290673657862418540712874837\"},{\"challenge\":\"1165063778655244592884766208041903002158537163197366540362536106938992908945\",\"response\":\"6396134766158597584252404944962510639222740119596200544733509924154949445916\"},{\"challenge\":\"3915063256603045260486623229575250597369090794678714875123539102162346640515\",\"response\":\"2867393633139499594375486058133360170960285944344798225769273653075760809403\"},{\"challenge\":\"6658572264348320109123967536731053511511935173555908519695774682559251250518\",\"response\":\"4191630267775726772075627301718249390857014101402738160550820529905774013881\"},{\"challenge\":\"4240338125549848127060560399203585359882094978399634469549018253527387256190\",\"response\":\"4154862169246163683210378472440335635271721774224364845827775244402044106796\"},{\"challenge\":\"6096042063147315160393062977694643637865914415952721943969364151150428879145\",\"response\":\"4223967334918166174779543881312906963613907456507616959983663640381156095715\"}],\"blank_proof\":[{\"challenge\":\"457444673678530841350954535788066788716538680923153434484663731234618536027\",\"response\":\"6159251190902883896770542442646633599660987295612020534982753390065490560848\"},{\"challenge\":\"280987993926916377197349078670903517277439243767906523664752204704867550667\",\"response\":\"1751534720626204311683737758909650174404493015173129551811613744318483438388\"}]}],\"signature\":{\"hash\":\"laaBwqe/Jnh9RYaFwDiOLjSOVPn8CINKVz5MLO5YMec\",\"proof\":{\"challenge\":\"3166458371067300571442275859955737687856922141524994052202981051233410519359\",\"response\":\"4639415280380744083423406722018954866577589750114513057673607700241450423934\"}}}",
+                 *       "hints": "YXWDGUxuFo3BObk3GW/sFeDU123eWe6ym+s2IzgQ87b9hRkAgf1m1rvlsC7d7w2gkvxpKEHDR0qIINq8zpRBAaQbtnqyzh6jwk/jwgim5aEL9CoDh0ABkEF0at+InWB8kClFicxwlneVBjvj847K2hZPhbQWgzB9VTxb3Z8IX+0HJkXhPDECGV1/yrLEj1uOETaNneWZJ1pTxXerrJxUKlLnL0rpI1LSyPF7y+QxXRrAVDReBgdpHvFo5Cw54FOw1HrVBWrsJvvBwzAylhOpjXwhX+6GUWeG6m3vNvOjKLKIwasPaxoh8G0/EimM+SWKGT3XkEZWkgIgZWUR0+rJax0ZBzagoDQ55LmkcSXJJPXL0dMcVeHeV5oiup2cN81aK/8KAuSV0Zcvay2nlEIyc6innr+54CopZnQC203CrMFs+fAtdRIRA2TkyiViGDMjy8aMKZ2jK6biDQEyzoXTcEmxNN9pFVidNTEoQOB4dFx3AVHRPMl+CAxNlgy6L6xmuJSKAvh6bbltOoG/Cviu025L6rhdXipkap3/lmO4XHJFf11EFgy+UC3gHpcP0cm1EBIOjH8xieyn0sZQgqeNPAgDLj27Gp6vVjErl0jGmaPpy0qx/eGPy1TQwEkSRnAjoQILsl4k9OmcgD+2eCLv2PCFsMfVIDfd9aGRlYVHITPmNtQqFzIwVLDxV9fYNXqZ5FwbesSamU9crLwz4njvVHflBtFoPAAlq0MaOCQceM7WT8md+qL5Dy30c85Ka6gheU99QFf4JE98iUmgZkn3xXacHtcPzvb5aUsfxQDXRwzOXFDHsOaFlPifZWKEAGagOFo9D46IyPZMeTBJFLIcnwS7Az05kvy9luPP4gsW8qYtqaNqY/7dVPodMXCIpk6uxsq2/uVoErPPVeiWNoDAtXxbfX79YMc1c4LOGHxjzg4wUK8Xr1GHargZg+XFWiYSPnf8wHdH4ONkBcNBNwdv+BmeibSQSX1AN6gHrNNMYljt4aoD0wF/7g6hOwHBAFuwayynxuX7ABeXvMZeI9ilYkRlodpe+/+xkylrTnbN53zqTQQ9X/3ODD2dGs3oAn50wsAha0xe3wOCVznAGN/DaB318zL+MqF+i5iDGRVpOLJ3i/8Goqi/fCsBfGUjOMy1IbmKJY+rNDBzvo0D3lUCIyZRmzSA04kAspGwxoRmz5S+vqP1OInjhpNX9sbtBSIupZjtxzBKDwu5e5coizLngRjRGItdSIso34WBlx/4TW/i20jgqff87nqaHcujuqmPTkpmtkCwTSXoCv7CODCdNX12PI7i5eEbuak4rM4U1Z3oT8zmq1nlXfJJIpUYaj1uGKy2qsAfzLwi4WKOV0GwrVW5AGsGC98GFOxluZWwxU5IiaKlxrGPdT5dN+7kd8EOqiOrw3Q1GvQbSmICsMdX8XhpPlHcwbowOjuGi31W2+EjCWvdXnuSZwvjN8DFbFS9/qb4T03vNGSDwfl+UrWC+xvpmbzADpkkC4/yEw4zY74YIJLsuqL2HwON1de/xEn0v3QMQjxwFCqfZo99ovIiec9R6xDLnxId7GckLyRr7xPFC1ynTtArBsFto5OHgQcCaBDFmP/CWN1Oi4nABua9+a0k3es66G9vV/KUjOxOxrctB6/dzHQE51TisJMqNXJuA6YoD+niBSdYvO/WINLvLEH4lgSrbI4O084MRqOXVL06NRaWVKd8+/LKLcHMDYPghn52xdd9zrFWpTRu9DM1UvcHa6DC3YcWzRg4Mh76SbiLwCt32Fw9/8HM8538tIlqzAJVARnFEGiG+hiNe0FedOxIDGo3QHHUkGdejLUs4CtHht7h2tKiO24GpSIBBNCxnR2SAF71RIoZCRL2oNxp5QMZ7ISuaq0GYsvAbPuG6xtUB9syfO0FxzwJCYr2v7y5vXyn7CBersmo1elDxyl6qR3//dBcdgy/w+uUUq6NyU6pUZ8prKrElHqIZ8HiZ0TdZs5pbtxzezVMSDuqW2Ki0sPfemmEdbCUrK72WtAJVFkVF6uYo1yFAcji2vcaikV0eTEYA4XON9oSxYt2uHY94V29kUtBcmGTTLcEsN2ge5eLM9F+Gb/YRKqKvTas2oIrrOLlXTUyabqwOgrGjvSGfJ82FESbIGNhya5wUQlHiusMFdqlMpdAS1jAJom89H+12egZr/OLeWIZGJwuSeaQl3qnH1oNYTL2GiqhhIernQST1AwVR52JKofl2SnMB+At2fu0llHb2QXndXQtLmIbXZRSMGBrYBsqS9ppgn/yheCocaOmNn72O7LynM8sKNZv2kcsYOHvFO+exZK4+FAUhwDlvQW3S8LcjuleDAOGGDv0evm1u10vnm+BEZE5vGFi1ARkOCyL//BNqYGg4VWOTOcLIsvV77q2NTkyGF3V8S9pEeyfX5Tq+xQOfjpWF5OyTsilaZImZYF2i10WpHK4nh3ESA99Lj7WSRIbUpa3afE="
                  *     }
                  */
                 "application/json": components["schemas"]["NewBallot"];
@@ -43692,8 +43694,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "receipt": "yepiao/receipt/v1\n127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG\n5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU\n1\n7332ac051916f15a8d09106cbb3778bdaed4ec79fb8d0a8fb3cf01679eb00179\nda5EIy8tGNGPBni3eYohUEQ8vm7/iEcUltkQdc+Vg+g\n1783472457874\n{\"credential\":\"a2d256f7f33958e097fab70e66145c33382a089c25c735902a705da0e84f833d\",\"index\":1,\"nonce\":\"d2a99d15f2dfabdde132ccb44b685c93\",\"sha256\":\"75ae44232f2d18d18f0678b7798a2150443cbe6eff88471496d91075cf9583e8\",\"time\":1783472457874,\"type\":\"ballot\"}\n\n— 127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG VUEAvPF+SDnTNBGpOI1drUSfAAevBBFHO3n7ikRkWTciev8tAn+4KPjJ90PaxMgso5Wf0fOH6jpASwDInKzTT2kL5wU=\n",
-                     *       "tracker": "da5EIy8tGNGPBni3eYohUEQ8vm7/iEcUltkQdc+Vg+g"
+                     *       "receipt": "yepiao/receipt/v1\n127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c\nzkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ\n1\n47f992c654ae5b6c1d2bfd1a46a33f3bbe44087df09b917ead323a67a40d9bf5\n2+lFXrpqMqNIlYroc7olCn2KPhhaJXT2yNFXf+x73wE\n1783472431457\n{\"credential\":\"b48e00e4fdd1a6829d644c592a344ca287f7c0efa818295f68941d290d17a8e1\",\"index\":1,\"nonce\":\"6d8d72fea5ba0477d8ab40ffacd54c7d\",\"sha256\":\"dbe9455eba6a32a348958ae873ba250a7d8a3e185a2574f6c8d1577fec7bdf01\",\"time\":1783472431457,\"type\":\"ballot\"}\n\n— 127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c 0puI3RpbvT4yh4/9dKUUQqgtbIc7AEnPqsLBAe3Yu45P4XjbaLBVNf0/HQkB1XEqkIClGYAcT8Yr6RQ8w1lbBYVQ3Q0=\n",
+                     *       "tracker": "2+lFXrpqMqNIlYroc7olCn2KPhhaJXT2yNFXf+x73wE"
                      *     }
                      */
                     "application/json": components["schemas"]["Receipt"];
@@ -43873,7 +43875,7 @@ export interface operations {
                      *       "digest": "337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be",
                      *       "dismissed_forms": 0,
                      *       "dropped": [],
-                     *       "published_at": "2026-06-11T01:00:36.072Z",
+                     *       "published_at": "2026-06-11T01:00:28.872Z",
                      *       "rule": "strokes",
                      *       "unchecked_forms": 0,
                      *       "undecided": [],
@@ -43968,13 +43970,13 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "credential": "a2d256f7f33958e097fab70e66145c33382a089c25c735902a705da0e84f833d",
-                 *       "nonce": "0000019f3f3fdb17e1e7e365b6eb46a4ab92158f214ab0bd988a8cbed230a4d7",
+                 *       "credential": "b48e00e4fdd1a6829d644c592a344ca287f7c0efa818295f68941d290d17a8e1",
+                 *       "nonce": "0000019f3f3f7499cbdd759b5c709bde94334623672cc8b365e1a11dc7dd607c",
                  *       "proof": {
-                 *         "challenge": "833293520077624566865934361544620643181839604338230254801560382457490334348",
-                 *         "response": "4479369662018629669694449558675213152734317247259432207590243922915448864651"
+                 *         "challenge": "6402979586616580201053365516752653413421125027441190630205626914885648421377",
+                 *         "response": "890613744263638198387550014835252777528678283590294991261071284485467413194"
                  *       },
-                 *       "serial": "M85B9NHC"
+                 *       "serial": "VKJHPW91"
                  *     }
                  */
                 "application/json": components["schemas"]["NewSession"];
@@ -43989,15 +43991,15 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "expires_at": "2026-07-08T01:30:57.379Z",
+                     *       "expires_at": "2026-07-08T01:30:31.082Z",
                      *       "levels": [
                      *         "sms",
                      *         "witness"
                      *       ],
-                     *       "pairing": "6803",
+                     *       "pairing": "8131",
                      *       "paper_requested": false,
                      *       "revote": "no",
-                     *       "session": "T8EsSjDQqWqQf5LLqh_Hi-bkbrs9xCVymdMvjJwwJY0",
+                     *       "session": "c1xzLs1xbhaXCiDUjLl80xh9c6-DM-uGilEQvSZxum8",
                      *       "voter": {
                      *         "area": 7050,
                      *         "building": "1",
@@ -44110,7 +44112,7 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "session": "T8EsSjDQqWqQf5LLqh_Hi-bkbrs9xCVymdMvjJwwJY0"
+                 *       "session": "c1xzLs1xbhaXCiDUjLl80xh9c6-DM-uGilEQvSZxum8"
                  *     }
                  */
                 "application/json": components["schemas"]["TheSession"];
@@ -44125,10 +44127,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "challenge": "lOeG7POwbIsymCLr0SUxMP7kA-NkwJJEjerv7VPz80M",
-                     *       "expires_at": "2026-07-08T01:10:57.506Z",
+                     *       "challenge": "enmf2tVrBCm19OV6lIp_KkoqfiK-hT0_ruL0UU9281Y",
+                     *       "expires_at": "2026-07-08T01:10:31.135Z",
                      *       "phone": "199****0001",
-                     *       "sends_at": "2026-07-08T01:00:57.506Z",
+                     *       "sends_at": "2026-07-08T01:00:31.135Z",
                      *       "wait_seconds": 0
                      *     }
                      */
@@ -44218,10 +44220,10 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "challenge": "lOeG7POwbIsymCLr0SUxMP7kA-NkwJJEjerv7VPz80M",
+                 *       "challenge": "enmf2tVrBCm19OV6lIp_KkoqfiK-hT0_ruL0UU9281Y",
                  *       "level": "sms",
-                 *       "session": "T8EsSjDQqWqQf5LLqh_Hi-bkbrs9xCVymdMvjJwwJY0",
-                 *       "typed": "027408"
+                 *       "session": "c1xzLs1xbhaXCiDUjLl80xh9c6-DM-uGilEQvSZxum8",
+                 *       "typed": "191729"
                  *     }
                  */
                 "application/json": components["schemas"]["SecondFactor"];
@@ -44236,10 +44238,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiYTJkMjU2ZjdmMzM5NThlMDk3ZmFiNzBlNjYxNDVjMzMzODJhMDg5YzI1YzczNTkwMmE3MDVkYTBlODRmODMzZCIsInBvbGwiOiJ2QVpSZjdRM281NmtxZG92aDliM1dHIiwic2lkIjoiMmYzYzNkMWY4MzA5YzQ1N2VjMmM1MTY1ZjQ0YmQwYTA4ODI1YzE1MDVjYjgzNWFjZDNiMjY1NzJjODZhYTNmYSIsInNsaXAiOiIwMTllZTdiMS1lMmRiLTczMWEtOTVjNC0zNzgxZmY4YWFkNWEiLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQ1NywiZXhwIjoxNzgzNDczMDU3fQ.NU5y5r2Jr0iUydpJRdiwwgxTHa124ynkkjsHcFHcrTGGXYz84Q1O4Dz9sVi8pVvGQaJSsO2ZIawS9IvLDQ88BQ",
-                     *       "expires_at": "2026-07-08T01:10:57Z",
+                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDUifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiYjQ4ZTAwZTRmZGQxYTY4MjlkNjQ0YzU5MmEzNDRjYTI4N2Y3YzBlZmE4MTgyOTVmNjg5NDFkMjkwZDE3YThlMSIsInBvbGwiOiJhNUZ2Z0xycDVKY2hITTltVWE2UjRjIiwic2lkIjoiNDYyY2RkNGJmZGRlNzRlOWU2ZDI1MDgyMjg1YzE0N2NjNDViN2ZkZTE2NzFmMzdlYzlhN2YyNjllMjkzNGVjMiIsInNsaXAiOiIwMTllZTdiMS04MWIyLTc0MTQtOWU1NC0wOTFkODdhM2Y2ZGEiLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQzMSwiZXhwIjoxNzgzNDczMDMxfQ.ZWgRMnKMEXkfVnXUIR9gYjhoQyLyvoHj0eBY0ZFtylh4islvrFEvIQNWnPLZcyfpYT-BXARwhUcAZ9d4kQXdDg",
+                     *       "expires_at": "2026-07-08T01:10:31Z",
                      *       "level": "sms",
-                     *       "renewable_until": "2026-07-08T01:40:57.811Z"
+                     *       "renewable_until": "2026-07-08T01:40:31.427Z"
                      *     }
                      */
                     "application/json": components["schemas"]["CastToken"];
@@ -44418,13 +44420,13 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "credential": "912578359b6a94dcdf7efc4107d40ba8aec83de6c5c830980122edffef26ee51",
-                 *       "nonce": "000001a2d996c0c2a0d773e54e05a0eaa58c6c2b88114b63e5d1e394c1089905",
+                 *       "credential": "c3b1d4a4eb12b82c9655be496f44bb3e5fbff4f814cf6bfcbdc2b955300a60ef",
+                 *       "nonce": "000001a2e77451642d541d51a4ed82a1b6ccef7bd019b91240593970768bacbc",
                  *       "proof": {
-                 *         "challenge": "3304091408225737344770727667945363388463010370634100134559619265973563373382",
-                 *         "response": "3054542438873400502290331811038939198922684743099007935399795221966923692039"
+                 *         "challenge": "4868925539728947908274161764220393419263575552941563254012590149305262142441",
+                 *         "response": "6281581368528828171509826051298917375118392045083267700864516971825782232812"
                  *       },
-                 *       "session": "BJv3GmnFDgfcxZy1tm4r60MiSB_a7uXJTjq-ovqsPDo"
+                 *       "session": "vA-6eLo1tXq8Y6zGAzw_zW3vcwBZvq_OjtOUBz4x8WY"
                  *     }
                  */
                 "application/json": components["schemas"]["Renewal"];
@@ -44439,10 +44441,10 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiOTEyNTc4MzU5YjZhOTRkY2RmN2VmYzQxMDdkNDBiYThhZWM4M2RlNmM1YzgzMDk4MDEyMmVkZmZlZjI2ZWU1MSIsInBvbGwiOiJwWW54ODNzOFY2VHlTM2RZRnVabkFWIiwic2lkIjoiMmM1YTdmMmJmMjBhMzhiOGE0MzM1YjE4NjRiMWNlYjI5MWM2ZDQzMDZhZGNkM2Y3NTk5ZDQ4NmM1MDIyNTZlYyIsInNsaXAiOiIwMWEyZDk5NC1jNzc5LTcxYTktOTdlMy0wMDY4ZDc3MTUyOTIiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTg5NDY3NDUsImV4cCI6MTc5ODk0NzM0NX0.-kHSoJjLGGBUIFXJBq5Lkyxzcybf7-5od7x8wnbgRX_GcQV5ACednx1FHMDcaCMMRA64969plpNyMPWh5pk3Aw",
-                     *       "expires_at": "2027-01-03T03:35:45Z",
+                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDUifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiYzNiMWQ0YTRlYjEyYjgyYzk2NTViZTQ5NmY0NGJiM2U1ZmJmZjRmODE0Y2Y2YmZjYmRjMmI5NTUzMDBhNjBlZiIsInBvbGwiOiJ5ZVo2ZDFvaVdybWo2eExtM3N6cDZhIiwic2lkIjoiOTlhYzAxNWNjNjRmMjU1NzZlYWZiNThlZTE3OWY3NjlhNThjNzA3MmYwNTZmYzg0YjE2NzEwNDRlMzEzOWQ5MSIsInNsaXAiOiIwMWEyZTc3Mi00N2I1LTc2M2MtODlhMC00NTkwMzk3OWMzZGYiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTkxNzkzNjksImV4cCI6MTc5OTE3OTk2OX0.ZxmsIRHH7VFj9tVTN6_Q8OJEBbXoBQmQYtCMXKKbwpmCd9vYsPagBXylZCEd5psgSCO9uOMLSkPph7QPdks7Cw",
+                     *       "expires_at": "2027-01-05T20:12:49Z",
                      *       "level": "witness",
-                     *       "renewable_until": "2027-01-03T04:05:45.361Z"
+                     *       "renewable_until": "2027-01-05T20:42:46.632Z"
                      *     }
                      */
                     "application/json": components["schemas"]["CastToken"];
@@ -44537,7 +44539,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    /** @example eyJhbGciOiJFZERTQSIsImtpZCI6IlMyUzhCdEV6ZzkyOVRUcFFRUV9IdFYxOVAwcUpjYnpoTUxod05uWWhLbWMiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiIyZjc3YWE1MTFmMzQ1YWIzZjFiYjhhM2UzZWQ5NTMwNDZhNGJkYTg4NDhlYTBjZmUxNWMwNDNjY2UxMWQ4YjUwIiwic2l6ZSI6MTJ9LCJmaWxlcyI6eyJhcmVhLmJlbCI6IjA2NmM3NGUwOTFhNDcwYjZhN2YxOTZjNzc1ODkzNzM1NjdmMTFmOWRiMDU2ZjZjOTRhNzU3M2NkNWFiYzg1MGIiLCJiYWxsb3RzLmpzb25sIjoiMmI5ZjgxYWQ5NzlhNGJlNzQwZjNhYjU3NzkzZDkzM2QzYTg3YjhkZWRlZThmYjRkNGQ2ZTk1ZGE2ODFjZmY5MCIsImNhc3QuanNvbmwiOiIwYWQ1MWJjOGUzNDY4NDI5NThjYWZmYTU0ZGUwMmQwZGRiYjM3ZWEwNzRkYzI4MjU4ZDg1ZGFhYjkyNmJjZmU4IiwiY2hlY2twb2ludCI6IjAzNDYyZGRjZTBhMzFhZjAxOTJlNTNjYTZlNGI5MDJmMTcxOTAyZTEwY2Q4ZDE5YmI3MWJhNGI5OTQ4N2EyZTEiLCJjbG9zaW5nLmpzb24iOiIyYThmNWQ2Mjc4MDA1ZTY5YTNjODlkYWJiMjU5MDJjOTNmODhhNTI3YTQ0OGI4MWZmZjIyZDQ3OGVjZWExYzljIiwibG9nLmpzb25sIjoiM2NhODEwMDI1NjA3ZmQ1ODM5ZmUxZGZkZDcyYWIyMDRmNzk4YTRiYTI1ZjRiOGE5MjVlMjg2NTdkODU1ZDkwOCIsIm9wZW5pbmcuanNvbiI6IjUyYTIwODllZWYzNWQ2ZGI0N2VhMGRhMGI3ZGE2NzY1MmI0YzUxZjNjM2I3NzlhODM4OTU3Y2Y1NjczYzc2MTQiLCJwYWNrYWdlLmpzb24iOiI3ZGRlMGFjZmM5ZDQ4ZGJmZDQ4NDIyN2FjMTkyYzIzNTBlZTU4MjFkNWM3OGFmYTJkMzdhZWYyMTljNDAxNWMwIiwicGFwZXIuanNvbiI6IjlmZWZmZDcxNjBiMzZjOTNlNjM1YzM5NDllNTcxMWQ1NThjYTQzM2Q1ZGQzYzFmZTJmZDg2ZDI2OGUxMjM1NWQiLCJwZW9wbGUuYmVsIjoiMjYwNDE5M2JlNDE2N2JhMTY1ODYxZDljMGEzNzAxYzI1MzM5MzYzOTNkMDA5OTg2ZGIyYzU0MjNjNjZlYzA2OCIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiJmN2ZhZDA0OTYyODYxMzQ0MTg4NTJhM2U1MzQyOTBmYmJjNzVhZTYxYzYyNGJkOGM3OTYwNTljZTUzMjQwY2I0Iiwic3Ryb25nLzMuanNvbiI6ImI1MzY4NmM2YzRhYjk3NTljZGY0YWZkZGY5YmI0NDA2NDNjNmUzZGM3Yzk2NTRlZmZjY2EwNzI2NGIxNjRmZmEiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM4MjQ3L3ZBWlJmN1EzbzU2a3Fkb3ZoOWIzV0ciLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiI1V1p5M3ZTZnl0N2ZyMUFlcWtXY29oWXRKTnBFWXdGa2RBZU9pUmdWcXJVIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6InZBWlJmN1EzbzU2a3Fkb3ZoOWIzV0cifQ.1clpZReeDSIdbzKMoKctIWcc32colash9lghHIiqvGrO6m9c0OxemNUn59zkFyodFNqhWv3pzDo1LBKFNuZoDw */
+                    /** @example eyJhbGciOiJFZERTQSIsImtpZCI6InJVYzl1ZUhxdjdfTlliUkpHLU10Rnd2a3JlanRsM2N5bnpLMGRCOUJDcUEiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjIrandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiJjMTc4ZDBhNzY3ZWNmOTA5ODI2Y2I5MmNkNGM3ODE5YTQxNDU0MjE0OTQ1Y2JlNDQ5YzMzY2IzNzk3MTNhYTM5Iiwic2l6ZSI6MTJ9LCJleGFjdCI6ImYyZTBmYmMzNWMxMzRjYjkyMmZmNjkxZmYxMGRjMmFlOTc3MGI3YzYxZmY1ZWFmNjNhYmRjM2ZiNWU1ZjBmZWYiLCJmaWxlcyI6eyJhcmVhLmJlbCI6IjExNjZlYWY3YjJlZmNkMTZkNTA4ZTg4OWQ5NTgxOGM5Mzg3NjNlMzc1ODZiNGUzMjlhNGY1ZjQxMGI0NTRiMmEiLCJiYWxsb3RzLmpzb25sIjoiYTY5MjExYzE2OTM5ZThhZmY0NTAxMGIzNmU1MmIyNjgyY2ZkOWU0OTM5NGZiNDg1MzYxNDliZTFmNGE0NDFhMyIsImNhc3QuanNvbmwiOiJiMDY2YzU4MjhiNTU2ZjViZDJkNDJlMzA3YjNiYTdlM2NlMTgzOGQ2NzkxNDJlYzIzOWJjMThjNTg3MzAzMjc5IiwiY2hlY2twb2ludCI6IjU1YzY5NzgzZjlmMzRiZDBjOWJmOTRlMjk3Y2UxMzI1N2MyYjIyNmUwN2M4ODczNWE1ZjlhYzU2YTA5Yzg0OGIiLCJjbG9zaW5nLmpzb24iOiIzMGZlY2FlZDMwYTZiNWIzOGJhZDBiMGVjZGIxNTVmOTQwZmMwNjQ0M2I1M2M5Y2Y3ZjQ3MDI2MTBkYjZlYjc3IiwiZXhhY3QvYXBwcm92YWxzLmp3cyI6ImVlNDQzNTY2ZGUwYzg0Y2Y3YWM4NGVjNWY3YjdmNGZlNGM4M2UxYWMwODY3NTlkZmI0Y2Y3N2RkMTI3NDBhZDQiLCJleGFjdC9zdHJvbmcvMS5qc29uIjoiYjllZDkzMWI1YThjNDA1MTQxOWUyMzNlZWJmN2M2MTBmMzI2MjA4Y2ExN2UyMThmZjI4YTIyNmUzN2MzNjUxMSIsImV4YWN0L3N0cm9uZy8zLmpzb24iOiJmZjcyMDNkYjc2ZmE1ZGM1Y2YwNDQ5MjMxZWJmYmY4MGZiZGU0ODFlOTgyMTBhYjYxMWU2Yjc2Yzk1NDg4MDBhIiwibG9nLmpzb25sIjoiOTBmOThjZDJjNWFiMWFlN2I0MjFiMTM4NWExNmRiN2UyNzM1NmJkMGMzZDU5ZDg5ZGEzYzg0NTQ3NDZlZDlkNSIsIm9wZW5pbmcuanNvbiI6ImVjODhkZTU1ZDk4NmIwYzcyM2MzYzdhYjRlMmQwNmM5MDQxZGVhYWNmYmQ0YjY4NWJjM2EzMTUyNGM4NDhlZjIiLCJwYWNrYWdlLmpzb24iOiJlOTVhMzVlZDBkZTAxMDA3NDA1MTEyNjE2ZDljYTJkOTVmN2JhODM3ZjlhNGVhMDAxMzY3YTBlNjQyYzMxZjQ5IiwicGFwZXIuanNvbiI6Ijg1ZDBlMWI1ZmRkY2FkYzAzNzdiY2I1ZWMxOWRlZTA5NmUzZmM1YjZiYTg5Yzc1OTBiOTFjY2QxYjg2NmNlMTkiLCJwZW9wbGUuYmVsIjoiMWVkYjNkYzIzMTE0YzYxZTUzNTcwYzVjMGZiNmQ3NmZmM2I0ZjgxOTFkYzc4MTA0YWU4NzY4ZTY1MTgyMzc4NCIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiOGMwMjkxOTQ3NDIzM2Y1NzVhMDhmYTc2NWI1ZTFmNDM3ZjczYzM2MzkwNzMyZTYyMmY3NzljZmIyYTMzNzFlMSIsInN0cm9uZy8xLmpzb24iOiI0NjQ2NmUxMDNiMjk5MGFkYjQ4ODA2NDQ4ZWYxNDQ0ODVkZGY1M2E5NWVjY2E1ZjYyN2EwOWY2YTA5M2MzYmI3Iiwic3Ryb25nLzMuanNvbiI6IjkxMTg2MzgyNWU4ZTA5OTYxY2U0N2JiZmU2OTA2NTkxYjA0NGIyOGVjODQzZWQ1ZWZhMTZkMjAyYmIxMDllZDYiLCJ0dXJub3V0Lmpzb24iOiI3Yjc2ZmY2MmEyZDk3NjU0N2NlMmFhYjkyZWYzMGZkMjI2OTAwODJmZWQ4YWZhZjNjYWFhNWE3MmUwYTBhZTg1In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYV9yYW5nZSI6eyJsZWFzdCI6NTQ5MDAsIm1vc3QiOjU0OTAwfSwicGVvcGxlIjo3fSwiZWxlY3Ryb25pYyI6eyJwZW9wbGUiOjd9LCJuYW1lIjoi5LiB5paH5Y2OIiwicGFwZXIiOnsicGVvcGxlIjowfX0seyJib3RoIjp7ImFyZWFfcmFuZ2UiOnsibGVhc3QiOjU0OTAwLCJtb3N0Ijo1NDkwMH0sInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsicGVvcGxlIjo3fSwibmFtZSI6IueOi-engOWFsCIsInBhcGVyIjp7InBlb3BsZSI6MH19LHsiYm90aCI6eyJhcmVhX3JhbmdlIjp7ImxlYXN0Ijo1NDkwMCwibW9zdCI6NTQ5MDB9LCJwZW9wbGUiOjd9LCJlbGVjdHJvbmljIjp7InBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYV9yYW5nZSI6eyJsZWFzdCI6NTQ5MDAsIm1vc3QiOjU0OTAwfSwicGVvcGxlIjo3fSwiZWxlY3Ryb25pYyI6eyJwZW9wbGUiOjd9LCJuYW1lIjoi5YiY5qGC6IuxIiwicGFwZXIiOnsicGVvcGxlIjowfX0seyJib3RoIjp7ImFyZWFfcmFuZ2UiOnsibGVhc3QiOjU0OTAwLCJtb3N0Ijo1NDkwMH0sInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsicGVvcGxlIjo3fSwibmFtZSI6IuadjuW_l-W8uiIsInBhcGVyIjp7InBlb3BsZSI6MH19LHsiYm90aCI6eyJhcmVhX3JhbmdlIjp7ImxlYXN0IjowLCJtb3N0IjowfSwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7InBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7InBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7InBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7InBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4gQ2FuZGlkYXRlcyB3aXRoIGVxdWFsIHZvdGVzIGFyZSByYW5rZWQgYnkgYXJlYS4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAguW-l-elqOS6uuaVsOebuOWQjOeahO-8jOaMiemdouenr-aOkuWQjeOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggYXQgbGVhc3QgNTQ5IG3CsiBpbiBmYXZvdXIsIGEgbWFqb3JpdHkgb2YgYm90aCBvd25lcnMgYW5kIGFyZWE6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuS4geaWh-WNjuW-l-WIsCA3IOS6uuOAgemdouenr-S4jeWwkeS6jiA1NDkg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IueOi-engOWFsDogNyBvd25lcnMgd2l0aCBhdCBsZWFzdCA1NDkgbcKyIGluIGZhdm91ciwgYSBtYWpvcml0eSBvZiBib3RoIG93bmVycyBhbmQgYXJlYTogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi546L56eA5YWw5b6X5YiwIDcg5Lq644CB6Z2i56ev5LiN5bCR5LqOIDU0OSDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5Y-25bu65Zu9OiA3IG93bmVycyB3aXRoIGF0IGxlYXN0IDU0OSBtwrIgaW4gZmF2b3VyLCBhIG1ham9yaXR5IG9mIGJvdGggb3duZXJzIGFuZCBhcmVhOiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp6_kuI3lsJHkuo4gNTQ5IOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggYXQgbGVhc3QgNTQ5IG3CsiBpbiBmYXZvdXIsIGEgbWFqb3JpdHkgb2YgYm90aCBvd25lcnMgYW5kIGFyZWE6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuWImOahguiLseW-l-WIsCA3IOS6uuOAgemdouenr-S4jeWwkeS6jiA1NDkg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuadjuW_l-W8ujogNyBvd25lcnMgd2l0aCBhdCBsZWFzdCA1NDkgbcKyIGluIGZhdm91ciwgYSBtYWpvcml0eSBvZiBib3RoIG93bmVycyBhbmQgYXJlYTogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5p2O5b-X5by65b6X5YiwIDcg5Lq644CB6Z2i56ev5LiN5bCR5LqOIDU0OSDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi6LW15bCP5piOOiAwIG93bmVycyBpbiBmYXZvdXIsIHdoaWNoIGlzIG5vdCBhIG1ham9yaXR5OiBub3QgZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi6LW15bCP5piO5b6X5YiwIDAg5Lq65ZCM5oSP77yM5Lq65pWw5pyq6L-H5Y2K5pWw77yM5pyq5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn1dLCJ0aXRsZSI6IumAieS4vuS4muS4u-WnlOWRmOS8muWnlOWRmCIsInR1cm5vdXQiOnsiYm90aCI6eyJibGFuayI6eyJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7InBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7InBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJwZW9wbGUiOjd9fSwicGFwZXIiOnsiYmxhbmsiOnsicGVvcGxlIjowfSwiaW52YWxpZCI6eyJwZW9wbGUiOjB9LCJ0b3RhbCI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwidmFsaWQiOnsicGVvcGxlIjowfX19LCJ0eXBlIjoiY29tbWl0dGVlIn1dLCJvcmlnaW4iOiIxMjcuMC4wLjE6NDA3ODkvYTVGdmdMcnA1SmNoSE05bVVhNlI0YyIsInBhcnRpY2lwYXRpb24iOnsiYXNzaXN0ZWQiOnsicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJwZW9wbGUiOjd9LCJlbnRpdGxlZCI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwicGFwZXIiOnsicGVvcGxlIjowfSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwicGhpIjoiemtNZnd2RXE1NC9PM0l5YUV5Vm9nS0JOZUtIak5wa3FYcGQzRUpIS2hxUSIsInJvbGwiOnsicGFya2luZ19jb3VudHMiOmZhbHNlLCJ3aXRoX3BhcmtpbmciOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sIndpdGhvdXRfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fX0sInJ1bGVzIjoiOGMwMjkxOTQ3NDIzM2Y1NzVhMDhmYTc2NWI1ZTFmNDM3ZjczYzM2MzkwNzMyZTYyMmY3NzljZmIyYTMzNzFlMSIsInV1aWQiOiJhNUZ2Z0xycDVKY2hITTltVWE2UjRjIn0.ABDwvlRJQOeZ2XH3Z7yy4IVhqCTEYsWaven9RH3PyINVXTMI1t2pkBtgsx9_6drbsz9gSEQ8GypOR6__Slu4BA */
                     "text/plain": string;
                 };
             };
@@ -44618,8 +44620,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "expires_at": "2026-07-08T01:02:57.303Z",
-                     *       "nonce": "0000019f3f3fdb17e1e7e365b6eb46a4ab92158f214ab0bd988a8cbed230a4d7"
+                     *       "expires_at": "2026-07-08T01:02:31.065Z",
+                     *       "nonce": "0000019f3f3f7499cbdd759b5c709bde94334623672cc8b365e1a11dc7dd607c"
                      *     }
                      */
                     "application/json": components["schemas"]["Challenge"];
@@ -44676,7 +44678,7 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "poll": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "stage": "voting",
                      *       "threshold": 2,
                      *       "title": "青竹园小区第一次业主大会会议",
@@ -44729,10 +44731,10 @@ export interface operations {
                      *         {
                      *           "alg": "EdDSA",
                      *           "crv": "Ed25519",
-                     *           "kid": "S2S8BtEzg929TTpQQQ_HtV19P0qJcbzhMLhwNnYhKmc",
+                     *           "kid": "rUc9ueHqv7_NYbRJG-MtFwvkrejtl3cynzK0dB9BCqA",
                      *           "kty": "OKP",
                      *           "use": "sig",
-                     *           "x": "fhd3d5FS1u6msKiYjvzdyajez6wnOpBUte_-Sibi7vQ"
+                     *           "x": "nL1stPaodS8KYay5KVvW-diquTjgyKZjDh0t44bvPcQ"
                      *         }
                      *       ]
                      *     }
@@ -44764,11 +44766,11 @@ export interface operations {
                 };
                 content: {
                     /**
-                     * @example 127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG
+                     * @example 127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c
                      *     2
-                     *     FCxipMuhxGqyPBXXWmKSlKsMIeXTuootWRrzwPTKAnE=
+                     *     1+LZVYprAWAf+/9hkjk59HsT4suX12+oE/6JwD0WrDI=
                      *
-                     *     — 127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG nFOJHnQmmeEtdrPiLmo9XD5yVzEC4CuOPk0lZvEk/k/ARne/nmBwL24HASZOJbWqGcHn7GCft/Qr4A/KbjG2vs69Ywg=
+                     *     — 127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c OH+HVGCInZ/chzaWSUCa4MuvbjUKHxOhuYu53XIG7EE9rXAxrIrm2EsR9Y9aNYKcL7dbuBpoUH2qbSLpHW+QwqWCDgQ=
                      */
                     "text/plain": string;
                 };
@@ -44907,9 +44909,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "leaf": "7332ac051916f15a8d09106cbb3778bdaed4ec79fb8d0a8fb3cf01679eb00179",
+                     *       "leaf": "47f992c654ae5b6c1d2bfd1a46a33f3bbe44087df09b917ead323a67a40d9bf5",
                      *       "proof": [
-                     *         "15737edce90b11b7b7342651cc34f73a50fbb5789dfa3c0d839f1ec429492fa4"
+                     *         "cb8b2e1d84abaa6da1ce2360fc67079e79afef6485d7c3e764ed7adc85d1093b"
                      *       ]
                      *     }
                      */
@@ -45021,8 +45023,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "challenge": "Ncdsqz0tkb_j0-jUrOqCGuWY5D8bbvm0mAFkQrgb-WM",
-                 *       "code": "039648",
+                 *       "challenge": "VplpAKwsEBgWnfQaNxdH7fb0P4XS4kwCeZBj2q3B8lU",
+                 *       "code": "087128",
                  *       "form": {
                  *         "birth": {
                  *           "month": 5,
@@ -45064,9 +45066,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "id": "019eb432-32ab-79f2-a1cf-3128b5731f74",
-                     *       "number": "WJV6-2AEZ",
-                     *       "secret": "sYuTd9NDGHBI2MvojD6gFy8UDOYWusQlGpqsZd_jEPA"
+                     *       "id": "019eb431-d7ce-7b62-8c42-09310ae9f948",
+                     *       "number": "V33R-8ASQ",
+                     *       "secret": "qlYg-QnD-JTgVyoFZE-HSZ9nBs2RHNjtjNQjhFczwe0"
                      *     }
                      */
                     "application/json": components["schemas"]["NominationMade"];
@@ -45160,8 +45162,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "challenge": "Ncdsqz0tkb_j0-jUrOqCGuWY5D8bbvm0mAFkQrgb-WM",
-                     *       "expires_at": "2026-06-11T01:10:48.885Z"
+                     *       "challenge": "VplpAKwsEBgWnfQaNxdH7fb0P4XS4kwCeZBj2q3B8lU",
+                     *       "expires_at": "2026-06-11T01:10:25.466Z"
                      *     }
                      */
                     "application/json": components["schemas"]["CodeSent"];
@@ -45228,10 +45230,13 @@ export interface operations {
                  *           "month": 5,
                  *           "year": 1960
                  *         },
-                 *         "plans": "每季度公布账目。",
+                 *         "education": "大专",
+                 *         "occupation": "退休",
+                 *         "plans": "公共收益每季度公布。",
                  *         "pledged": true,
+                 *         "political_status": "群众",
                  *         "publishable": true,
-                 *         "resume": "退休会计。",
+                 *         "resume": "2016年入住。",
                  *         "sex": "female",
                  *         "statements": {
                  *           "dishonest_or_convicted": false,
@@ -45244,7 +45249,8 @@ export interface operations {
                  *       "name": "丁文华",
                  *       "unit": {
                  *         "building": "1",
-                 *         "room": "101"
+                 *         "room": "101",
+                 *         "stair": "1"
                  *       }
                  *     }
                  */
@@ -45260,9 +45266,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "id": "01a2d994-b673-71b4-b046-ae022e8476f0",
-                     *       "number": "6EP3-KEB2",
-                     *       "secret": "Fv0bG1Zo3p1ecImSUiL1H3DwD2LTyU8-zgwxW1F68hw"
+                     *       "id": "019f6870-a224-74d9-8984-3854fd1513c4",
+                     *       "number": "B0W4-P5B2",
+                     *       "secret": "TnerFYrj5BIGQo-dCufvXv1EdZ0eVgf2TUFSb6U06ps"
                      *     }
                      */
                     "application/json": components["schemas"]["NominationMade"];
@@ -45596,11 +45602,11 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "credential_authority": "yepiao/opening/v1:52a2089eef35d6db47ea0da0b7da67652b4c51f3c3b779a838957cf5673c7614",
+                     *       "credential_authority": "yepiao/opening/v1:ec88de55d986b0c723c3c7ab4e2d06c9041deaacfbd4b685bc3a31524c848ef2",
                      *       "description": "",
                      *       "group": "Ed25519",
                      *       "name": "青竹园小区第一次业主大会会议",
-                     *       "public_key": "4b36e1340419013addb38c91dfc69296d75d3853f9b1c6fe13e378d3f5f4813a",
+                     *       "public_key": "aa199ecc830a6078eb6ee4f006c08000bbfbfb1ad308cc1469e29f1cbaa9a689",
                      *       "questions": [
                      *         {
                      *           "answers": [
@@ -45617,7 +45623,7 @@ export interface operations {
                      *           "question": "选举业主委员会委员"
                      *         }
                      *       ],
-                     *       "uuid": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "uuid": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "version": 1
                      *     }
                      */
@@ -45960,28 +45966,31 @@ export interface operations {
                     /**
                      * @example {
                      *       "annulled": [],
-                     *       "certificate_digest": "079cca9b1dd29edcb4a5f01b719849f7193ad9bff328df7ba64945da8e177e03",
+                     *       "certificate_digest": "622b1c29d48f28d635900a04a10920d1f0b7a930f405f7d8b2a3a5b591d241fa",
                      *       "certified": {
                      *         "checkpoint": {
-                     *           "root": "2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50",
+                     *           "root": "c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39",
                      *           "size": 12
                      *         },
                      *         "files": {
-                     *           "area.bel": "066c74e091a470b6a7f196c77589373567f11f9db056f6c94a7573cd5abc850b",
-                     *           "ballots.jsonl": "2b9f81ad979a4be740f3ab57793d933d3a87b8dedee8fb4d4d6e95da681cff90",
-                     *           "cast.jsonl": "0ad51bc8e346842958caffa54de02d0ddbb37ea074dc28258d85daab926bcfe8",
-                     *           "checkpoint": "03462ddce0a31af0192e53ca6e4b902f171902e10cd8d19bb71ba4b99487a2e1",
-                     *           "closing.json": "2a8f5d6278005e69a3c89dabb25902c93f88a527a448b81fff22d478ecea1c9c",
-                     *           "log.jsonl": "3ca810025607fd5839fe1dfdd72ab204f798a4ba25f4b8a925e28657d855d908",
-                     *           "opening.json": "52a2089eef35d6db47ea0da0b7da67652b4c51f3c3b779a838957cf5673c7614",
-                     *           "package.json": "7dde0acfc9d48dbfd484227ac192c2350ee5821d5c78afa2d37aef219c4015c0",
-                     *           "paper.json": "9feffd7160b36c93e635c3949e5711d558ca433d5dd3c1fe2fd86d268e12355d",
-                     *           "people.bel": "2604193be4167ba165861d9c0a3701c2533936393d009986db2c5423c66ec068",
+                     *           "area.bel": "1166eaf7b2efcd16d508e889d95818c938763e37586b4e329a4f5f410b454b2a",
+                     *           "ballots.jsonl": "a69211c16939e8aff45010b36e52b2682cfd9e49394fb48536149be1f4a441a3",
+                     *           "cast.jsonl": "b066c5828b556f5bd2d42e307b3ba7e3ce1838d679142ec239bc18c587303279",
+                     *           "checkpoint": "55c69783f9f34bd0c9bf94e297ce13257c2b226e07c88735a5f9ac56a09c848b",
+                     *           "closing.json": "30fecaed30a6b5b38bad0b0ecdb155f940fc06443b53c9cf7f4702610db6eb77",
+                     *           "exact/approvals.jws": "ee443566de0c84cf7ac84ec5f7b7f4fe4c83e1ac086759dfb4cf77dd12740ad4",
+                     *           "exact/strong/1.json": "b9ed931b5a8c4051419e233eebf7c610f326208ca17e218ff28a226e37c36511",
+                     *           "exact/strong/3.json": "ff7203db76fa5dc5cf0449231ebfbf80fbde481e98210ab611e6b76c9548800a",
+                     *           "log.jsonl": "90f98cd2c5ab1ae7b421b1385a16db7e27356bd0c3d59d89da3c8454746ed9d5",
+                     *           "opening.json": "ec88de55d986b0c723c3c7ab4e2d06c9041deaacfbd4b685bc3a31524c848ef2",
+                     *           "package.json": "e95a35ed0de01007405112616d9ca2d95f7ba837f9a4ea001367a0e642c31f49",
+                     *           "paper.json": "85d0e1b5fddcadc0377bcb5ec19dee096e3fc5b6ba89c7590b91ccd1b866ce19",
+                     *           "people.bel": "1edb3dc23114c61e53570c5c0fb6d76ff3b4f8191dc78104ae8768e651823784",
                      *           "roll.json": "200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757",
-                     *           "rules.toml": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
-                     *           "strong/1.json": "f7fad0496286134418852a3e534290fbbc75ae61c624bd8c796059ce53240cb4",
-                     *           "strong/3.json": "b53686c6c4ab9759cdf4afddf9bb440643c6e3dc7c9654effcca07264b164ffa",
-                     *           "turnout.json": "dcb8b8f97c74291fb9b65dec3592071b728ba179e6a2b1f7cd18bab577e08ef4"
+                     *           "rules.toml": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1",
+                     *           "strong/1.json": "46466e103b2990adb48806448ef144485ddf53a95ecca5f627a09f6a093c3bb7",
+                     *           "strong/3.json": "911863825e8e09961ce47bbfe6906591b044b28ec843ed5efa16d202bb109ed6",
+                     *           "turnout.json": "7b76ff62a2d976547ce2aab92ef30fd22690082fed8afaf3caaa5a72e0a0ae85"
                      *         },
                      *         "items": [
                      *           {
@@ -46014,91 +46023,97 @@ export interface operations {
                      *             "options": [
                      *               {
                      *                 "both": {
-                     *                   "area": 54900,
+                     *                   "area_range": {
+                     *                     "least": 54900,
+                     *                     "most": 54900
+                     *                   },
                      *                   "people": 7
                      *                 },
                      *                 "electronic": {
-                     *                   "area": 54900,
                      *                   "people": 7
                      *                 },
                      *                 "name": "丁文华",
                      *                 "paper": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 }
                      *               },
                      *               {
                      *                 "both": {
-                     *                   "area": 54900,
+                     *                   "area_range": {
+                     *                     "least": 54900,
+                     *                     "most": 54900
+                     *                   },
                      *                   "people": 7
                      *                 },
                      *                 "electronic": {
-                     *                   "area": 54900,
                      *                   "people": 7
                      *                 },
                      *                 "name": "王秀兰",
                      *                 "paper": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 }
                      *               },
                      *               {
                      *                 "both": {
-                     *                   "area": 54900,
+                     *                   "area_range": {
+                     *                     "least": 54900,
+                     *                     "most": 54900
+                     *                   },
                      *                   "people": 7
                      *                 },
                      *                 "electronic": {
-                     *                   "area": 54900,
                      *                   "people": 7
                      *                 },
                      *                 "name": "叶建国",
                      *                 "paper": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 }
                      *               },
                      *               {
                      *                 "both": {
-                     *                   "area": 54900,
+                     *                   "area_range": {
+                     *                     "least": 54900,
+                     *                     "most": 54900
+                     *                   },
                      *                   "people": 7
                      *                 },
                      *                 "electronic": {
-                     *                   "area": 54900,
                      *                   "people": 7
                      *                 },
                      *                 "name": "刘桂英",
                      *                 "paper": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 }
                      *               },
                      *               {
                      *                 "both": {
-                     *                   "area": 54900,
+                     *                   "area_range": {
+                     *                     "least": 54900,
+                     *                     "most": 54900
+                     *                   },
                      *                   "people": 7
                      *                 },
                      *                 "electronic": {
-                     *                   "area": 54900,
                      *                   "people": 7
                      *                 },
                      *                 "name": "李志强",
                      *                 "paper": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 }
                      *               },
                      *               {
                      *                 "both": {
-                     *                   "area": 0,
+                     *                   "area_range": {
+                     *                     "least": 0,
+                     *                     "most": 0
+                     *                   },
                      *                   "people": 0
                      *                 },
                      *                 "electronic": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 },
                      *                 "name": "赵小明",
                      *                 "paper": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 }
                      *               }
@@ -46110,42 +46125,36 @@ export interface operations {
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": false,
                      *                     "standing": {
-                     *                       "area": "below",
                      *                       "people": "below"
                      *                     }
                      *                   }
@@ -46174,42 +46183,36 @@ export interface operations {
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": true,
                      *                     "standing": {
-                     *                       "area": "above",
                      *                       "people": "above"
                      *                     }
                      *                   },
                      *                   {
                      *                     "carried": false,
                      *                     "standing": {
-                     *                       "area": "below",
                      *                       "people": "below"
                      *                     }
                      *                   }
@@ -46240,43 +46243,41 @@ export interface operations {
                      *                 "zh": "参加表决的业主 7 人、面积 549.00 ㎡（全体 8 人、面积 638.00 ㎡），都超过三分之二，表决有效（民法典第二百七十八条）。"
                      *               },
                      *               {
-                     *                 "en": "5 elected for 5 seats.",
-                     *                 "zh": "应选 5 人，当选 5 人。"
+                     *                 "en": "5 elected for 5 seats. Candidates with equal votes are ranked by area.",
+                     *                 "zh": "应选 5 人，当选 5 人。得票人数相同的，按面积排名。"
                      *               },
                      *               {
-                     *                 "en": "丁文华: 7 owners with 549.00 m² in favour, both more than half of those who took part: elected (Civil Code, article 278).",
-                     *                 "zh": "丁文华得到 7 人、面积 549.00 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
+                     *                 "en": "丁文华: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278).",
+                     *                 "zh": "丁文华得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
                      *               },
                      *               {
-                     *                 "en": "王秀兰: 7 owners with 549.00 m² in favour, both more than half of those who took part: elected (Civil Code, article 278).",
-                     *                 "zh": "王秀兰得到 7 人、面积 549.00 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
+                     *                 "en": "王秀兰: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278).",
+                     *                 "zh": "王秀兰得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
                      *               },
                      *               {
-                     *                 "en": "叶建国: 7 owners with 549.00 m² in favour, both more than half of those who took part: elected (Civil Code, article 278).",
-                     *                 "zh": "叶建国得到 7 人、面积 549.00 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
+                     *                 "en": "叶建国: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278).",
+                     *                 "zh": "叶建国得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
                      *               },
                      *               {
-                     *                 "en": "刘桂英: 7 owners with 549.00 m² in favour, both more than half of those who took part: elected (Civil Code, article 278).",
-                     *                 "zh": "刘桂英得到 7 人、面积 549.00 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
+                     *                 "en": "刘桂英: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278).",
+                     *                 "zh": "刘桂英得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
                      *               },
                      *               {
-                     *                 "en": "李志强: 7 owners with 549.00 m² in favour, both more than half of those who took part: elected (Civil Code, article 278).",
-                     *                 "zh": "李志强得到 7 人、面积 549.00 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
+                     *                 "en": "李志强: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278).",
+                     *                 "zh": "李志强得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。"
                      *               },
                      *               {
-                     *                 "en": "赵小明: 0 owners with 0.00 m² in favour, both not more than half of those who took part: not elected (Civil Code, article 278).",
-                     *                 "zh": "赵小明得到 0 人、面积 0.00 ㎡同意，都未过半数，未当选（民法典第二百七十八条）。"
+                     *                 "en": "赵小明: 0 owners in favour, which is not a majority: not elected (Civil Code, article 278).",
+                     *                 "zh": "赵小明得到 0 人同意，人数未过半数，未当选（民法典第二百七十八条）。"
                      *               }
                      *             ],
                      *             "title": "选举业主委员会委员",
                      *             "turnout": {
                      *               "both": {
                      *                 "blank": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 },
                      *                 "invalid": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 },
                      *                 "total": {
@@ -46284,17 +46285,14 @@ export interface operations {
                      *                   "people": 8
                      *                 },
                      *                 "valid": {
-                     *                   "area": 54900,
                      *                   "people": 7
                      *                 }
                      *               },
                      *               "electronic": {
                      *                 "blank": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 },
                      *                 "invalid": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 },
                      *                 "total": {
@@ -46302,17 +46300,14 @@ export interface operations {
                      *                   "people": 8
                      *                 },
                      *                 "valid": {
-                     *                   "area": 54900,
                      *                   "people": 7
                      *                 }
                      *               },
                      *               "paper": {
                      *                 "blank": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 },
                      *                 "invalid": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 },
                      *                 "total": {
@@ -46320,7 +46315,6 @@ export interface operations {
                      *                   "people": 8
                      *                 },
                      *                 "valid": {
-                     *                   "area": 0,
                      *                   "people": 0
                      *                 }
                      *               }
@@ -46328,14 +46322,12 @@ export interface operations {
                      *             "type": "committee"
                      *           }
                      *         ],
-                     *         "origin": "127.0.0.1:38247/vAZRf7Q3o56kqdovh9b3WG",
+                     *         "origin": "127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c",
                      *         "participation": {
                      *           "assisted": {
-                     *             "area": 0,
                      *             "people": 0
                      *           },
                      *           "electronic": {
-                     *             "area": 54900,
                      *             "people": 7
                      *           },
                      *           "entitled": {
@@ -46343,7 +46335,6 @@ export interface operations {
                      *             "people": 8
                      *           },
                      *           "paper": {
-                     *             "area": 0,
                      *             "people": 0
                      *           },
                      *           "took_part": {
@@ -46351,7 +46342,7 @@ export interface operations {
                      *             "people": 7
                      *           }
                      *         },
-                     *         "phi": "5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU",
+                     *         "phi": "zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ",
                      *         "roll": {
                      *           "parking_counts": false,
                      *           "with_parking": {
@@ -46363,10 +46354,10 @@ export interface operations {
                      *             "people": 8
                      *           }
                      *         },
-                     *         "rules": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582"
+                     *         "rules": "8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1"
                      *       },
                      *       "comments_until": "2026-07-23T16:00:00Z",
-                     *       "counted_at": "2026-07-16T01:01:09.155Z",
+                     *       "counted_at": "2026-07-16T01:00:38.017Z",
                      *       "disclosure": {
                      *         "clean": true,
                      *         "could_change": false,
@@ -46381,8 +46372,10 @@ export interface operations {
                      *           }
                      *         ]
                      *       },
+                     *       "edition": "public",
                      *       "items": [
                      *         {
+                     *           "area_check": "implied",
                      *           "status": "complete",
                      *           "winners": [
                      *             {
@@ -46409,9 +46402,9 @@ export interface operations {
                      *         }
                      *       ],
                      *       "objections_unanswered": 0,
-                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
-                     *       "published_at": "2026-07-16T01:01:09.655Z",
-                     *       "record_digest": "cd42044a0c36b5ddf68ec6ca0f6df58add492b368dd87271931d4860687ec99e",
+                     *       "poll": "a5FvgLrp5JchHM9mUa6R4c",
+                     *       "published_at": "2026-07-16T01:00:38.229Z",
+                     *       "record_digest": "a957dd6ff4c0bb86224bb63dee7b7fc48ff4bc7dc671a347c5fbaa4ae936bd2b",
                      *       "rulings": [],
                      *       "state": "published",
                      *       "title": "青竹园小区第一次业主大会会议"
@@ -46835,6 +46828,8 @@ export interface operations {
                 content: {
                     /**
                      * @example {
+                     *       "area_is_rounded": false,
+                     *       "quorum_reached": true,
                      *       "turnout": {
                      *         "entitled": {
                      *           "area": 63800,
@@ -47119,8 +47114,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "message": "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"21425a19f92c75a2db064d9454ffcf9dcc026af517e1ab668a699df76b88a6ea\\\",\\\"encryption\\\":\\\"01176269935aa1c49c2be165154b62af1e670d388a8a89c888e3cdf1ace82631\\\"}\",\"signature\":{\"challenge\":\"5344628823061884904134753741000814305278581596942721546883966560040660939387\",\"response\":\"2637371908471737405015645196705216877928272458457127521030751945934537939289\"}}",
-                 *       "secret": "KJV84KdqFCrqUWPcHbbLKEbBHotefCXvaJontjBh-tg",
+                 *       "message": "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"41eda7e276504820f8bbb2768ca09e6ee858de67fc8926caaa21f9aabb4b07ea\\\",\\\"encryption\\\":\\\"e599af7c782d9238cd1b325137d81bc1eeba15cdbbdcf02cbfba70b74fc7e7bf\\\"}\",\"signature\":{\"challenge\":\"3792450270932747391684443031540383738713763065381690832775854952113869126819\",\"response\":\"6899497561166813782533138434835005627186747320248933847494549864073861075540\"}}",
+                 *       "secret": "CkQUPjOguC6pE6JEnHv-ZFxoO2dF1HqRXTdBfbujPXw",
                  *       "step": 1
                  *     }
                  */
@@ -47137,11 +47132,11 @@ export interface operations {
                     /**
                      * @example {
                      *       "place": 1,
-                     *       "poll": "vAZRf7Q3o56kqdovh9b3WG",
+                     *       "poll": "a5FvgLrp5JchHM9mUa6R4c",
                      *       "table": {
                      *         "messages": [
                      *           {
-                     *             "message": "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"21425a19f92c75a2db064d9454ffcf9dcc026af517e1ab668a699df76b88a6ea\\\",\\\"encryption\\\":\\\"01176269935aa1c49c2be165154b62af1e670d388a8a89c888e3cdf1ace82631\\\"}\",\"signature\":{\"challenge\":\"5344628823061884904134753741000814305278581596942721546883966560040660939387\",\"response\":\"2637371908471737405015645196705216877928272458457127521030751945934537939289\"}}",
+                     *             "message": "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"41eda7e276504820f8bbb2768ca09e6ee858de67fc8926caaa21f9aabb4b07ea\\\",\\\"encryption\\\":\\\"e599af7c782d9238cd1b325137d81bc1eeba15cdbbdcf02cbfba70b74fc7e7bf\\\"}\",\"signature\":{\"challenge\":\"3792450270932747391684443031540383738713763065381690832775854952113869126819\",\"response\":\"6899497561166813782533138434835005627186747320248933847494549864073861075540\"}}",
                      *             "place": 1,
                      *             "step": 1
                      *           }
@@ -47241,7 +47236,43 @@ export interface operations {
                 };
             };
             401: components["responses"]["Unauthorized"];
+            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for. */
+            404: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /**
+             * @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one. `secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` or `POST …/trustees/{place}/link`.
+             *     - [`trustee_access_ended`](/problems/trustee_access_ended): This poll has ended, so trustees can no longer download its full record. Ask a supervisor or the chair
+             */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
+            /** @description - [`restored`](/problems/restored): Voting and ballot entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with a staff member */
+            503: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             default: components["responses"]["OtherError"];
         };
     };
@@ -47256,8 +47287,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "secret": "KJV84KdqFCrqUWPcHbbLKEbBHotefCXvaJontjBh-tg",
-                 *       "share": "{\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"49480ce108af4adafe695864ea1359a78169d74297aa9aa8cbc7547c53842198\",\"f190961838b4ced6ec1dbe6dbe5afb36aa0d2b8b9f6c5989bc97141795c658e8\",\"a9e505085b66c0bc4a7b3929b6955421be07a5afe86f9acce77b7f59769ef85b\",\"50b920cf5251a4dcb343e8b8441a1e75a0766eb9eddfd55c6f2d15a35b951f0f\",\"c97c6d93a52a573da7223739a5ddbf532e6c026729af677e60ea49874c66478d\",\"407630451307bb861264e933c2e7ccbec683ddf7d25ba26e0a084a341c6adf04\",\"f8727bbeb1818cd270770bb6ea3b0dfb90cf566847bfaf41f287983d39787202\"]],\"decryption_proofs\":[[{\"challenge\":\"5775252910362497717082292110623949257595999165570209921973277248626246612664\",\"response\":\"3261765132093705466310472694058268932984986606703216043035990883848349823527\"},{\"challenge\":\"1622488537012276427135053979512308890585571385226173080520165392104813254022\",\"response\":\"6706587883588581391116891194458252619378304089629182555529693882503296462717\"},{\"challenge\":\"6310646005265039795888124617771568106145819330488367054885327032644366444358\",\"response\":\"7055747211557390629803439032570759252502568423182537699886716349506813909976\"},{\"challenge\":\"5131173931825490909256212827576614610676941678047255070607175809135483516345\",\"response\":\"5538140176409358498080940757196137628343392587698953542778639904199541417089\"},{\"challenge\":\"4707629080620020664007450322999717217879402508572190248211837613310261505069\",\"response\":\"2938265663013745650531372639990503657613749299599771991551384661138802649772\"},{\"challenge\":\"3137246222937258090053174194075508958284854849417263395532100721742780448354\",\"response\":\"3717496157837232202400726639781013171268150388904408887920076248753639966656\"},{\"challenge\":\"1062655794396485714655231288959050948135447458585490457039686460667155368933\",\"response\":\"895675893000185917930334347331157985962336378275468554844310260615140027814\"}]]},\"area\":{\"decryption_factors\":[[\"75a8337f2203aa8982e885db9d1a303e098151c6f882575ec7330c75bcd53ecf\",\"72b27d20b4c1996c80576ced8b2b38d37b76bc200622fd867fa00423781b9e19\",\"a30b38754b8c3eded7fbf86e182c677607c94ea651180be7ba53b8dca57495a9\",\"f79c6f8866f063ed99a3fa2254fd2a2c1c1c8c85c57df440472752f0595cb905\",\"1709f7250ccbbb0bf23c5a160174d2e87707fd581fd8addcd7b22dcb8ab6a78c\",\"4394c9cb5d48f10c5bf5931276e25dfc47348587bcf026b64ba10cdaabcf6569\",\"47e81b53e93aa50d3e1a96e493238b4c0c08a1f5fb8971441a7423da47e5f0ef\"]],\"decryption_proofs\":[[{\"challenge\":\"3883496431521463541399804418884630323375179079162489157225589653701970899119\",\"response\":\"3638040380071678023041439866952070248921079496937446883627112122596633166274\"},{\"challenge\":\"1428210819295826410082526861424426979188992308505384683233224763511104569757\",\"response\":\"99274936915580016381583832917231559327212977096371402923999719214072711116\"},{\"challenge\":\"4899233412064870556263238671769133656313120708734231000908419162086062013717\",\"response\":\"4649284688931974831942328476447256284134223121271628101759678757550296839211\"},{\"challenge\":\"5519012812960723697731420538349634135122836926743904486391041954013199669637\",\"response\":\"2599132688266309437243078360267894110234411926866456895546000238556449110725\"},{\"challenge\":\"4904726859562859589989693940023929488454690757503703024722981411672141612602\",\"response\":\"1722516180056317905089452074713172919922392213698691393083915133769646998194\"},{\"challenge\":\"6382481492905724821686406269829702512867538452176899956372906357233049248334\",\"response\":\"1582583585148953757184667900313345501819554918518623501767673672719338329676\"},{\"challenge\":\"2294741549834814965422624172967993492229707367360657237838531291667887535612\",\"response\":\"1125616644923402938441164902140828453002445980989169008033863283308117496413\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"3334871648857140543311484113395819182040744096596621282024090402511604589548\",\"response\":\"3725047460712301275773607122374967848902023600793971678549690618171117612803\"}}}"
+                 *       "secret": "CkQUPjOguC6pE6JEnHv-ZFxoO2dF1HqRXTdBfbujPXw",
+                 *       "share": "{\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"f2f126484fe1c3813ae65905c5cd9c9c46c687f2d0111f19316e0786488e8409\",\"10fa2f3e1cedf06bae35045a2f82c1ecfd8b14792560e8c4c9050093a11f4ba4\",\"6debdf4be3a05ad92f4bba32ed0fbec385fc32b41b661ed071de6bc7054b2773\",\"c2ad0896b4924804de1d5894c727f1a04df51e1d0b3711f5e09e75e8d1d4dbc7\",\"11ac9a00983737fcfae9fd9398de59c982ade2d03ea3fbc28cd926cc4cef7e28\",\"d3e025f81b9d44f3c89505eef7ef278df417642ddf212c3234e7e7f1f1909460\",\"96503c412be79061baa1e6aee7c9045af39fec4a70949c8b7c229532c1f9ca57\"]],\"decryption_proofs\":[[{\"challenge\":\"3187872889571039200935599523629921099565395148023559415250924274085469153195\",\"response\":\"6562637444696165942537809418031241212150611965776480694924251881083093403794\"},{\"challenge\":\"746253274551156910573230565755084863967977475690052595830419308937210910814\",\"response\":\"2048006577250056855973465998307121405102362539131039905792179153062150745300\"},{\"challenge\":\"682135938232157968431197404868013563972524906132483801539851902559342382246\",\"response\":\"3811681777559212623149305418257748175864528700753466345764419312917895306427\"},{\"challenge\":\"1216977156654559699912008097793789147204809473162873300828308091784261721893\",\"response\":\"2803101784978522498842221400377320206332550092115724696542317199004339012444\"},{\"challenge\":\"102984917361698922452225078807297687948803837759616582915829272141719794941\",\"response\":\"3774219635640195255420710532911166785712412999835503613110728494327958037831\"},{\"challenge\":\"1098568896752280419545737415560294512908845600815999371066679300866568654772\",\"response\":\"1095647279767808371619482227837348070830166790143877332762598462883065110799\"},{\"challenge\":\"2473668693390204585492604241562660664994517625163251925859566168155850479277\",\"response\":\"3023536973101818540866154356998500193797004313360034868242082277010011752064\"}]]},\"area\":{\"decryption_factors\":[[\"1fde7038c1089217267952aa54bbb3bff7a34e3bd6a93a7efa6124dd71fbb4c9\",\"de0f6b9ea8615dfed0434b25cdb4a2a4e170a1ef939ec1362369daeae817ff7e\",\"c1b00f2282b0de22efa227cb9e0e27c5728bef2e860de72a8d3f54112afe6c28\",\"26ac055479b31f6f4929750c0c07eca28e59b420e063a327fc1f1689badd17c8\",\"2aeebc550a196d5d69a3a22f0fff6ceeec7ee90ff86db69ed6df4dab8cfed200\",\"68e1f9cab580f13be4ac4aee03e61e4542c2b71d0ba1b87ce5eb5bd2f4eede85\",\"855600a174b017db4ed53010eb90f82bf2f11dc49b5ce116eba96b9001748ea9\"]],\"decryption_proofs\":[[{\"challenge\":\"4306791223161718487768551509267231735889604815657280777482494620988283225968\",\"response\":\"3553336684446650372022832156319056998778395542748873659882409604440095471957\"},{\"challenge\":\"5554150039615849127448546170042533587259340881317939128916240774923138438310\",\"response\":\"31229831142429073919065079717805531243731819607331756997913022254431740381\"},{\"challenge\":\"3568049912771410803746377846847539621718813126521531997919582269029322871232\",\"response\":\"5592979125951509133678890752514858015747767930628806555384387057058656279548\"},{\"challenge\":\"787398986423749009689361674757965847033290666204401029976607852312585228458\",\"response\":\"5639763772013852380713572866351224198546804560586923934635345377835126643175\"},{\"challenge\":\"2920551806281598396907124751280278466717725124194983923483281710790233814472\",\"response\":\"1806970314202764264518992972300005431862165162792611518136820408127009860438\"},{\"challenge\":\"2650384303477028250890678904620254238062414443458727884320220668074975045686\",\"response\":\"6466261264024684436865289556935670750216249760547520606331244816184590236352\"},{\"challenge\":\"2786244783219233112229864831427813031262056093948603336445464254261070415918\",\"response\":\"911453241058145927102008801395366465771558167411573024048729298164977244897\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"5914293038466106035074524886216004727201213650679939464619092298383922775775\",\"response\":\"2258419605109696952923023509715658551453333300492806992716877657506869644671\"}},\"strong_people\":{\"owner\":1,\"proof\":{\"challenge\":\"2974545712567955777874029992083059545741255043583350394974559865775302634803\",\"response\":\"6758468069156939919750584318447051734082193480262698449143584334630330775687\"}}}"
                  *     }
                  */
                 "application/json": components["schemas"]["ShareGiven"];
@@ -47273,21 +47304,20 @@ export interface operations {
                     /**
                      * @example {
                      *       "count": {
-                     *         "area_centi_m2": 54900,
                      *         "ballots": 7,
-                     *         "poll": "vAZRf7Q3o56kqdovh9b3WG",
+                     *         "poll": "a5FvgLrp5JchHM9mUa6R4c",
                      *         "stage": "decrypting",
-                     *         "statement": "yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed",
-                     *         "statement_digest": "aecf7be21146809bf6bd6d9c91256b423aa4c00a7bb5f93102ea802664ab3657",
+                     *         "statement": "yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a",
+                     *         "statement_digest": "8629bf16229a16775d9df8d22d5e893e09bd8a2e48263cc9fdce466319012b52",
                      *         "threshold": 2,
                      *         "title": "青竹园小区第一次业主大会会议",
                      *         "trustees": [
                      *           {
                      *             "name": "街道办事处",
                      *             "place": 1,
-                     *             "shared_at": "2026-07-16T01:01:07.539Z",
-                     *             "signature": "{\"signature\":{\"challenge\":\"7210287985239161085439890792606356816392846153383322984449697941618149334521\",\"owner\":1,\"response\":\"5777214076746929269310246337389371672527510062728715491367187786917653393670\"},\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\"}",
-                     *             "signed_at": "2026-07-16T01:01:06.497Z"
+                     *             "shared_at": "2026-07-16T01:00:37.497Z",
+                     *             "signature": "{\"signature\":{\"challenge\":\"5972402613253789376138078214691686570589164553334319993909219006421552444949\",\"owner\":1,\"response\":\"6129780942794117991682821738150475431027532964318874693879756104881651672689\"},\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\"}",
+                     *             "signed_at": "2026-07-16T01:00:37.121Z"
                      *           },
                      *           {
                      *             "name": "社区居民委员会",
@@ -47296,8 +47326,8 @@ export interface operations {
                      *           {
                      *             "name": "业主代表",
                      *             "place": 3,
-                     *             "signature": "{\"signature\":{\"challenge\":\"5850786598906598794725909584406153906705958110338792967128861171518181306973\",\"owner\":3,\"response\":\"1973086157183019965879468255443874887294784063836738840334270674012846360589\"},\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\"}",
-                     *             "signed_at": "2026-07-16T01:01:06.905Z"
+                     *             "signature": "{\"signature\":{\"challenge\":\"3799340296100219158273357481185865891289902747524587984356332836029997260452\",\"owner\":3,\"response\":\"3074480762452240855975635495917857288298457556396146898377017060414111079896\"},\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\"}",
+                     *             "signed_at": "2026-07-16T01:00:37.248Z"
                      *           }
                      *         ]
                      *       },
@@ -47366,8 +47396,8 @@ export interface operations {
             content: {
                 /**
                  * @example {
-                 *       "secret": "KJV84KdqFCrqUWPcHbbLKEbBHotefCXvaJontjBh-tg",
-                 *       "signature": "{\"signature\":{\"challenge\":\"7210287985239161085439890792606356816392846153383322984449697941618149334521\",\"owner\":1,\"response\":\"5777214076746929269310246337389371672527510062728715491367187786917653393670\"},\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\"}"
+                 *       "secret": "CkQUPjOguC6pE6JEnHv-ZFxoO2dF1HqRXTdBfbujPXw",
+                 *       "signature": "{\"signature\":{\"challenge\":\"5972402613253789376138078214691686570589164553334319993909219006421552444949\",\"owner\":1,\"response\":\"6129780942794117991682821738150475431027532964318874693879756104881651672689\"},\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\"}"
                  *     }
                  */
                 "application/json": components["schemas"]["SignatureGiven"];
@@ -47383,20 +47413,19 @@ export interface operations {
                     /**
                      * @example {
                      *       "count": {
-                     *         "area_centi_m2": 54900,
                      *         "ballots": 7,
-                     *         "poll": "vAZRf7Q3o56kqdovh9b3WG",
+                     *         "poll": "a5FvgLrp5JchHM9mUa6R4c",
                      *         "stage": "signing",
-                     *         "statement": "yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed",
-                     *         "statement_digest": "aecf7be21146809bf6bd6d9c91256b423aa4c00a7bb5f93102ea802664ab3657",
+                     *         "statement": "yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a",
+                     *         "statement_digest": "8629bf16229a16775d9df8d22d5e893e09bd8a2e48263cc9fdce466319012b52",
                      *         "threshold": 2,
                      *         "title": "青竹园小区第一次业主大会会议",
                      *         "trustees": [
                      *           {
                      *             "name": "街道办事处",
                      *             "place": 1,
-                     *             "signature": "{\"signature\":{\"challenge\":\"7210287985239161085439890792606356816392846153383322984449697941618149334521\",\"owner\":1,\"response\":\"5777214076746929269310246337389371672527510062728715491367187786917653393670\"},\"statement\":\"yepiao/close/v1|5WZy3vSfyt7fr1AeqkWcohYtJNpEYwFkdAeOiRgVqrU|12|2f77aa511f345ab3f1bb8a3e3ed953046a4bda8848ea0cfe15c043cce11d8b50|086a073800006a0de38b27935e2bcf2d14b2401b5703a25400e034ee957802de|99c214614bedad38565d585f6be215938b3139a16bb17a0bb4d9bd2cc2ee48ed\"}",
-                     *             "signed_at": "2026-07-16T01:01:06.497Z"
+                     *             "signature": "{\"signature\":{\"challenge\":\"5972402613253789376138078214691686570589164553334319993909219006421552444949\",\"owner\":1,\"response\":\"6129780942794117991682821738150475431027532964318874693879756104881651672689\"},\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\"}",
+                     *             "signed_at": "2026-07-16T01:00:37.121Z"
                      *           },
                      *           {
                      *             "name": "社区居民委员会",
@@ -47526,7 +47555,7 @@ export interface operations {
                 /**
                  * @example {
                  *       "login": "operator",
-                 *       "password": "LaoNxjA4xzuqXyIKw2k-d0Y0"
+                 *       "password": "E3ZZtaMXIMHx5PApdUYx3Azz"
                  *     }
                  */
                 "application/json": components["schemas"]["SignIn"];
@@ -47541,9 +47570,9 @@ export interface operations {
                 content: {
                     /**
                      * @example {
-                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDMifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLTkwNWEtN2E1NS04OTkwLWUzZDE3YTc4NGY3ZiIsInNpZCI6IjAxOWU4MGIyLTkxNzktNzYyYS1iYjE3LWFhMTFjM2UzYmQ3MSIsImlhdCI6MTc4MDI3NTY0NiwiZXhwIjoxNzgwMjc2NTQ2fQ.0jqCtBgHdO00m58t7M9izKDI1HUuYMmnlBEQae3-uPNPIsNVqstRLRPJslpRUbTUNVtK1n6CuaPCRALvfegDAw",
-                     *       "account": "019e80b2-905a-7a55-8990-e3d17a784f7f",
-                     *       "expires_at": "2026-06-01T01:15:46.855Z"
+                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDUifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLTM4ZTItNzM2NC1hNTkxLTgzMDA3MzYyZTZhYyIsInNpZCI6IjAxOWU4MGIyLTM5MTAtN2IxOS04NjgwLTUwMTYwNmE1ZWNiMSIsImlhdCI6MTc4MDI3NTYyNCwiZXhwIjoxNzgwMjc2NTI0fQ.NqaJhTULt6MAMA0tv8sqsztl04qEDX-oeMBy4ZBFB-2aO-IkMujOWsgCwZl6qFjnqD9QnHFvNG3j-gRGcPUODg",
+                     *       "account": "019e80b2-38e2-7364-a591-83007362e6ac",
+                     *       "expires_at": "2026-06-01T01:15:24.212Z"
                      *     }
                      */
                     "application/json": components["schemas"]["Session"];
