@@ -8,7 +8,6 @@ use yepiao_election::certificate::public::{AreaCheck, PublicDecision};
 use yepiao_election::channels::public_turnout::PublicTurnout;
 use yepiao_election::record::{Edition, PublishError, Publisher, RecordFormat};
 use yepiao_store::ids::PollId;
-use yepiao_store::voting::count::Outcome;
 use yepiao_store::voting::log as logs;
 
 use crate::voting::counting::source::RecordSource;
@@ -62,11 +61,6 @@ pub fn list_area_checks(
 
     let checks = decision.area_checks(&agenda, poll.rules.rules(), &strikes);
     Ok(checks.or_internal("a public result that no areas can explain")?)
-}
-
-/// Returns the digest that identifies the current result on notices and in timestamps.
-pub fn result_code(outcome: &Outcome) -> Digest {
-    Digest::of(outcome.published_certificate().as_bytes())
 }
 
 /// Returns the `turnout.json` of a poll whose log has closed. This reads the whole log.

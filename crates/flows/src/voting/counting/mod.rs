@@ -41,7 +41,7 @@ pub use bundle::{OutputFiles, RecordStage, current_record_stage, write_record};
 pub use corrections::{Version, save_corrected_record};
 pub(crate) use corrections::{add_correction, list_corrections, list_effective_strikes};
 pub use editions::{
-    check_areas_are_public, list_area_checks, load_public_decision, public_edition, result_code,
+    check_areas_are_public, list_area_checks, load_public_decision, public_edition,
 };
 pub(crate) use editions::{digest_sheet, record_format};
 pub(crate) use logged_facts::{append_facts, read_facts};

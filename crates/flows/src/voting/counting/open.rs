@@ -17,7 +17,6 @@ use crate::voting::counting::begin::load_closed_poll;
 use crate::voting::counting::bundle::{
     Decryption, OutputFiles, RecordInputs, build_closing, load_shares,
 };
-use crate::voting::counting::editions::result_code;
 use crate::voting::counting::record_files::write;
 use crate::voting::counting::self_check::audit_files;
 use crate::voting::counting::source::RecordSource;
@@ -158,7 +157,7 @@ pub fn save_result<F>(
         outcome.published_certificate(),
     )?;
 
-    let certificate = result_code(&outcome);
+    let certificate = polls::result_code(&outcome);
     let action = course::Action::Count { sheet_logged: true, audit_passed: true, certificate };
     polls::apply_as_system(ctx, &mut poll, action)?;
 

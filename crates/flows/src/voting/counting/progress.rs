@@ -11,7 +11,7 @@ use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
 use crate::voting::counting::corrections::{Version, read_original_certificate};
-use crate::voting::counting::{Context, Refusal, public_edition, result_code};
+use crate::voting::counting::{Context, Refusal, public_edition};
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::signed_result::SignedResult;
 use crate::voting::polls::{self, Poll};
@@ -134,7 +134,7 @@ pub fn load_result(
 ) -> Result<CertifiedResult> {
     let (poll, _) = polls::load_public(ctx, id)?;
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
-    let current_digest = result_code(&outcome);
+    let current_digest = polls::result_code(&outcome);
     let (certificate, public, record) = match version {
         Version::Current => {
             let record = outcome.corrected_record.unwrap_or(outcome.record);

@@ -80,7 +80,7 @@ pub(crate) use reasons::{explain_latest_end, explained_error};
 pub(crate) use result::{
     build_publish_action, finalize_by_ruling, finalize_by_timer, is_finality_overdue,
     load_finalize_action, postpone_finalization, publish_by_ruling, restart_objection_period,
-    supersede_result,
+    result_code, supersede_result,
 };
 pub use result::{make_final, objection_deadline, publish_result, record_filing};
 pub use result_sentences::ResultSentences;

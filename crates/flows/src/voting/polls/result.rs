@@ -15,7 +15,6 @@ use crate::accounts::events::EventType;
 use crate::accounts::rehearsal;
 use crate::accounts::two_people::TwoPeople;
 use crate::base::fields;
-use crate::voting::counting::result_code;
 use crate::voting::polls::{
     Action, CommunityAccess, Context, LockedPoll, Poll, Refusal, WaiverReasons, apply,
     apply_as_system, apply_by_ruling, load_decisions, local_day, reasons, save, serialize_course,
@@ -119,6 +118,11 @@ fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         )?),
         None => Ok(()),
     }
+}
+
+/// Returns the digest that identifies the current result on notices and in timestamps.
+pub(crate) fn result_code(outcome: &count::Outcome) -> Digest {
+    Digest::of(outcome.published_certificate().as_bytes())
 }
 
 /// Builds the action that publishes the result, including the data that it needs.
