@@ -1,4 +1,5 @@
 /** Repeats an upload while the server is too busy for it. Both the public pages and the console use this. */
+// eslint-disable-next-line vue/prefer-import-from-vue -- The voting page's build reaches this file, and must not contain Vue.
 import { ref } from '@vue/reactivity';
 
 /** A longer pause, as for a full disk, is not a queue, so the user gets the error. */

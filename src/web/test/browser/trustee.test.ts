@@ -358,7 +358,7 @@ test('four trustees make a joint key, and three of them decrypt the tally', asyn
     expect(JSON.parse(run(['verify', '--json', tempPath('counted.zip')]))).toMatchObject({ stage: 'counted' });
   });
 
-  await test.step('the independent tool accepts both archives', async (step) => {
+  await test.step('the independent tool accepts both archives', (step) => {
     step.skip(!TOOL, 'needs belenios-tool');
     const files = unzip(readFileSync(tempPath('counted.zip')));
     for (const name of ['people', 'area']) {
