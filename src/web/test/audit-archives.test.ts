@@ -37,7 +37,7 @@ it('every archive and record among the vectors is judged by a test', () => {
   // By audit-struck.test.ts.
   judged.add(hex(digest(readFileSync(vectorPath('record-struck.zip')))));
   // By audit-records.test.ts.
-  for (const name of ['record-disclosed.zip', 'record-faultless.zip', 'record-formation.zip', 'record-supplemented.zip']) judged.add(hex(digest(readFileSync(vectorPath(name)))));
+  for (const name of ['record-disclosed.zip', 'record-faultless.zip', 'record-formation.zip', 'record-supplemented.zip', 'record-v4-full.zip', 'record-v4-public.zip']) judged.add(hex(digest(readFileSync(vectorPath(name)))));
   // By losses.test.ts.
   judged.add(hex(digest(readFileSync(vectorPath('record-lost.zip')))));
   // verify-inputs.test.ts checks every file in these three folders.
