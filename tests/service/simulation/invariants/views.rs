@@ -164,12 +164,14 @@ fn list_key_sentences(result: &Value) -> Vec<&str> {
     let item = &result["certified"]["items"][0];
     // The certificate calls people elected even if they are too few to form a committee.
     let has_failed = item["readings"]["by_rule"]["verdict"] == "too_few_elected";
-    let end = if has_failed { '，' } else { '（' };
+    // Their reworded sentences leave out the lower bound on the area, since it proves no seat.
+    let ends: &[&str] = if has_failed { &["，", "、面积不少于"] } else { &["（"] };
 
     let names = names(&item["options"]);
     items(&item["sentences"])
         .iter()
-        .filter_map(|sentence| text(&sentence["zh"]).split(end).next())
+        .map(|sentence| text(&sentence["zh"]))
+        .filter_map(|sentence| ends.iter().try_fold(sentence, |rest, end| rest.split(end).next()))
         .filter(|sentence| names.iter().any(|name| sentence.starts_with(name)))
         .collect()
 }
