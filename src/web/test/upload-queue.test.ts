@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { queuedUploads } from '../src/base/upload-queue.ts';
+import { queuedUploads, toUpload } from '../src/base/upload-queue.ts';
 
 vi.stubGlobal('navigator', { language: 'zh-CN' });
 vi.stubGlobal('document', { documentElement: {} });
@@ -13,7 +13,7 @@ const refuse = (status: number, code: string, retryAfter = ''): Response =>
 
 /** Resolves to the response's body or to the error. */
 const upload = (): Promise<unknown> =>
-  json('claims/1/files', { file: new Blob(['photo']) }).catch((error: unknown) => error);
+  json('claims/1/files', toUpload(new Blob(['photo']))).catch((error: unknown) => error);
 
 beforeEach(() => {
   server.mockReset();

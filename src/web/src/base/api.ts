@@ -78,6 +78,8 @@ export interface Ask {
   readonly body?: unknown;
   /** A file to send as it is, in the place of JSON. */
   readonly file?: Blob;
+  /** Decides how often to send the request. By default it is sent once. */
+  readonly repeat?: (send: () => Promise<Response>) => Promise<Response>;
   readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** `Authorization: Bearer …`. */
   readonly token?: string;
@@ -90,7 +92,7 @@ export interface Ask {
   readonly patience?: number;
 }
 
-async function asked(path: string, { body, file, method, token, headers, fresh = false, withCookies, patience = 30_000 }: Ask): Promise<Response> {
+async function asked(path: string, { body, file, repeat, method, token, headers, fresh = false, withCookies, patience = 30_000 }: Ask): Promise<Response> {
   const own: Record<string, string> = { 'Accept-Language': tag(), ...headers };
   if (body !== undefined) own['Content-Type'] = 'application/json';
   if (file !== undefined) own['Content-Type'] = 'application/octet-stream';
@@ -112,8 +114,7 @@ async function asked(path: string, { body, file, method, token, headers, fresh =
     });
   };
   try {
-    // The voting page uploads nothing, so it need not load the queue.
-    const response = await (file === undefined ? send() : (await import('./upload-queue.ts')).uploadPatiently(send));
+    const response = await (repeat ? repeat(send) : send());
     noticeClock(response, fresh);
     if (response.ok) return response;
     throw await refused(response);

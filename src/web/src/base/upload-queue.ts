@@ -1,6 +1,6 @@
 /** Repeats an upload while the server is too busy for it. Both the public pages and the console use this. */
-// eslint-disable-next-line vue/prefer-import-from-vue -- The voting page's build reaches this file, and must not contain Vue.
-import { ref } from '@vue/reactivity';
+import { ref } from 'vue';
+import type { Ask } from './api.ts';
 
 /** A longer pause, as for a full disk, is not a queue, so the user gets the error. */
 const MAX_PAUSE_SECONDS = 30;
@@ -33,3 +33,10 @@ export async function uploadPatiently(send: () => Promise<Response>): Promise<Re
     queuedUploads.value -= 1;
   }
 }
+
+/** The options of a public request that uploads a file. */
+export const toUpload = (file: Blob): Required<Pick<Ask, 'file' | 'repeat' | 'patience'>> => ({
+  file,
+  repeat: uploadPatiently,
+  patience: 120_000,
+});

@@ -14,6 +14,7 @@ import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import UploadQueueNote from '../../base/parts/UploadQueueNote.vue';
 import type { Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { toUpload } from '../../base/upload-queue.ts';
 import { t } from '../../i18n/index.ts';
 import { beginStatement, describeWhatFollows, sendAs, useSender } from '../../public/objections/sender.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
@@ -71,9 +72,8 @@ const submit = (): Promise<void> =>
     const { number, secret } = createdIssue.value ?? (await createIssue());
     for (const { file, url } of photos.value) {
       await fetchJson(`${path}/${number}/photos`, {
-        file: await prepared(file),
+        ...toUpload(await prepared(file)),
         headers: { 'Yepiao-Secret': secret },
-        patience: 120_000,
       });
       removePhoto(url);
     }

@@ -3,6 +3,7 @@ import { fetchJson, type Refused } from '../../base/api.ts';
 import type { Form } from '../../base/form.ts';
 import { useSession } from '../../base/identity/session.ts';
 import { asRefused, type Schema } from '../../base/query.ts';
+import { toUpload } from '../../base/upload-queue.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
 import { prepared } from '../parts/photo.ts';
 
@@ -47,7 +48,7 @@ export async function fileClaim(
 export const toClaimRoute = ({ number }: Kept) => `claims/${encodeURIComponent(number)}` as const;
 
 export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> =>
-  fetchJson(`${toClaimRoute(kept)}/files`, { file, headers: withSecret(kept), patience: 120_000 });
+  fetchJson(`${toClaimRoute(kept)}/files`, { ...toUpload(file), headers: withSecret(kept) });
 
 /** Uploads every photo, even after a failure. Returns the photos that failed and the last error. */
 export async function attachPhotos(kept: Kept, photos: readonly File[]): Promise<{ unsent: File[]; reason?: Refused }> {

@@ -1,6 +1,7 @@
 /** API calls for a nominee's own nomination. `secret` is the nomination's secret or the nominee's owner token. */
 import { fetchJson } from '../../base/api.ts';
 import { orNone, type Schema } from '../../base/query.ts';
+import { toUpload } from '../../base/upload-queue.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
 import type { Poll } from '../poll.ts';
 import { newAnswers, toForm, type Answers } from './answers.ts';
@@ -30,8 +31,4 @@ export const updateForm = ({ number, version }: Nomination, secret: string, answ
 
 /** Replaces any earlier photo, so it is safe to repeat. */
 export const uploadPortrait = (kept: Kept, file: Blob): Promise<unknown> =>
-  fetchJson(`nominations/${encodeURIComponent(kept.number)}/photo`, {
-    file,
-    headers: withSecret(kept),
-    patience: 120_000,
-  });
+  fetchJson(`nominations/${encodeURIComponent(kept.number)}/photo`, { ...toUpload(file), headers: withSecret(kept) });
