@@ -286,7 +286,7 @@ test('the public page follows a poll from the first vote to the final result', a
       await shoot(page, 'published-votes');
       const record = page.waitForEvent('download');
       await page.getByText('下载选举档案').click();
-      expect((await record).suggestedFilename()).toBe(`${stage.poll}.zip`);
+      expect((await record).suggestedFilename()).toBe('record.zip');
     });
     // A service that shows another result than it signed.
     const path = `/api/v1/public/polls/${stage.poll}/result`;

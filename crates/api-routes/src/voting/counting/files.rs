@@ -177,8 +177,7 @@ pub(super) async fn send_file(
     sharing: Sharing,
 ) -> Answer {
     let (media, name) = match kind {
-        FileKind::Record => ("application/zip", format!("{poll}.zip")),
-        FileKind::FullRecord => ("application/zip", kind.name().to_owned()),
+        FileKind::Record | FileKind::FullRecord => ("application/zip", kind.name().to_owned()),
         FileKind::People | FileKind::Area => {
             ("application/octet-stream", format!("{poll}.{}", kind.name()))
         }
