@@ -90,7 +90,11 @@ fn draft_notice_part(chair: &Person<'_>, poll: &str, kind: &str, part: &str) -> 
     found.unwrap()["text"].as_str().unwrap().to_owned()
 }
 
-const CLEAN_DISCLOSURE: &str = "没有未计入或有争议的选票，各项期限没有缩短。";
+/// How the notice of an uneventful secret ballot ends.
+const CLOSING_LINES: [&str; 2] = [
+    "没有未计入或有争议的选票，各项期限没有缩短。",
+    "为防止推算出各户的选择，不公布各选项的精确面积。有疑问的，可以请街道或钥匙保管人核对。",
+];
 
 fn the_result_notice_reports_a_passed_item_regardless_of_its_title(server: &Server) {
     let items = json!([matter("rules_of_procedure", "对照新条例修订议事规则")]);
@@ -98,7 +102,7 @@ fn the_result_notice_reports_a_passed_item_regardless_of_its_title(server: &Serv
 
     let text = draft_notice_part(&poll.chair, &poll.path, "result", "matter");
     assert!(text.contains("表决有效。\n1. 对照新条例修订议事规则：同意 3 人"), "{text}");
-    assert!(text.ends_with(&format!("都过半数，通过。\n{CLEAN_DISCLOSURE}")), "{text}");
+    assert!(text.ends_with(&format!("都过半数，通过。\n{}", CLOSING_LINES.join("\n"))), "{text}");
 }
 
 fn keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares(server: &Server) {
@@ -133,7 +137,7 @@ fn keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares(server: &S
     let lines: Vec<&str> = result.lines().collect();
     let winner = chair.get(&poll.path).ok(200)["items"][3]["offers"][0]["name"].take();
     let winner = winner.as_str().unwrap();
-    assert_eq!(lines[7..], [CLEAN_DISCLOSURE], "{result}");
+    assert_eq!(lines[7..], CLOSING_LINES, "{result}");
     assert!(lines[1].starts_with(&format!("1. {TRIGGERS}：同意 3 人")), "{result}");
     assert!(lines[1..4].iter().all(|line| line.ends_with("都过半数，通过。")), "{result}");
     assert_eq!(lines[4], format!("4. {TRIGGERS}的办法：选定“{winner}”。"));
