@@ -60,7 +60,7 @@ test('the public page follows a poll from the first vote to the final result', a
       expect(await text(page)).toMatch(/人数 12\.5%\s+还差 5 人\s+1 \/ 8 人\s+需要 6 人/);
       // Drawn as two bars, each with its mark where two thirds are.
       const drawn = await page.locator('.meter').evaluateAll((all) => all.map((meter) => [meter.querySelector('b')?.style.width, meter.querySelector('i')?.style.left]));
-      expect(drawn).toEqual([['12.5%', '66.6667%'], [expect.stringMatching(/^(?:10|9\.99\d+)%$/), '66.6667%']]);
+      expect(drawn).toEqual([['12.5%', '66.6667%'], [expect.stringMatching(/^10\.000\d%$/), '66.6667%']]);
       expect(await text(page)).toContain('负责计票和监督的人能看到精确的面积合计');
     });
     // Who helps, for whoever does not get on with it.
