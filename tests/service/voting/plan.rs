@@ -341,13 +341,12 @@ fn the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_
     assert!(deadline() > stage.now() + 7 * DAY);
 }
 
-fn a_second_call_for_candidates_cannot_close_nominations_at_once(server: &Server) {
+fn a_call_for_candidates_cannot_lift_the_deadline(server: &Server) {
     let stage = Stage::new(server, &[election()]);
     stage.publishes(ROLL);
-    freeze(&stage.chair, &stage.poll, "call_for_candidates");
 
     let day = |offset: i64| rfc3339(stage.now() + offset * DAY)[..10].to_owned();
-    for [from, until] in [[-9, -2], [3, 3]] {
+    let assert_refused = |from: i64, until: i64| {
         let kind = json!({ "kind": "call_for_candidates" });
         let (notice, mut draft) = begun(&stage.chair, &stage.poll, &kind);
         draft["window"] = json!({ "from": day(from), "until": day(until) });
@@ -355,7 +354,12 @@ fn a_second_call_for_candidates_cannot_close_nominations_at_once(server: &Server
 
         let refusal = request_freeze(&stage.chair, &notice, "\"2\"").problem(422, "field_invalid");
         assert_eq!(refusal["errors"][0]["code"], "ends_too_early");
-    }
+    };
+
+    assert_refused(20, 20);
+    freeze(&stage.chair, &stage.poll, "call_for_candidates");
+    assert_refused(-9, -2);
+    assert_refused(3, 3);
 }
 
 /// Returns the day on which voting starts, after checking that the timeline agrees with itself.
@@ -435,7 +439,7 @@ fn every_code_that_can_block_a_step_has_a_call_that_removes_it() {
 }
 
 stories!(
-    a_second_call_for_candidates_cannot_close_nominations_at_once,
+    a_call_for_candidates_cannot_lift_the_deadline,
     the_plan_for_an_announcement_today_comes_true,
     a_blocker_names_the_call_that_removes_it,
     the_plan_and_the_proposed_dates_name_the_same_start,

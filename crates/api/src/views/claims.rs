@@ -84,7 +84,7 @@ impl SecondReview {
     }
 }
 
-/// `approve` lets the new owner vote. `decline` raises an objection in their name.
+/// `approve` applies the change of owners to the poll. `decline` raises an objection instead.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum SecondVerdict {

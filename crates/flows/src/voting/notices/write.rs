@@ -309,8 +309,8 @@ fn validate(
     Ok((text, errors))
 }
 
-/// A call for candidates may correct a running one, but must not close nominations at once. A single
-/// day would do so too, because it does not count as a deadline.
+/// A call for candidates needs a deadline, and one that corrects a running call must not close
+/// nominations at once. A single day is no deadline, because old notices have one as a placeholder.
 fn find_deadline_fault(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -320,16 +320,18 @@ fn find_deadline_fault(
     let Some(Window { from, until }) = window else { return Ok(None) };
 
     let today = polls::local_day(poll, ctx.now)?;
-    let is_running = polls::find_promised_nomination_day(ctx, poll)? >= Some(today);
-    if !is_running || (from < until && today <= until) {
+    let messages = if from == until && polls::propose_nomination_dates(ctx, poll)?.is_some() {
+        ["报名截止日期要晚于开始日期", "the last day for nominations must be after the first"]
+    } else if until < today && polls::find_promised_nomination_day(ctx, poll)? >= Some(today) {
+        [
+            "报名还没有截止。新的截止日期不能早于今天",
+            "nominations are still open, so the last day must be today or later",
+        ]
+    } else {
         return Ok(None);
-    }
+    };
 
-    let messages = [
-        "报名还没有截止。新的截止日期不能早于今天，并且要晚于开始日期".into(),
-        "nominations are still open, so the last day must be today or later, and after the first"
-            .into(),
-    ];
+    let messages = messages.map(str::to_owned);
     Ok(Some(InvalidField { pointer: "/window".into(), code: "ends_too_early", messages }))
 }
 

@@ -107,21 +107,35 @@ fn find_nomination_deadline(
         return Ok(None);
     }
 
-    // A deadline does not count if it passed before the chair went back for more candidates.
+    Ok(match read_call(ctx, poll, history)? {
+        Call::Until(day) => Some(day),
+        Call::Undated => None,
+        Call::Missing => history
+            .reached
+            .get(&Phase::Nominating)
+            .and_then(|day| Planner::new(poll.rules.rules()).nomination_until(*day, history).ok()),
+    })
+}
+
+/// What the latest call for candidates says about the deadline.
+enum Call {
+    Until(Date),
+    /// Earlier releases stored a single day, and the real deadline only in the notice's text.
+    Undated,
+    /// There is no call, or it ended before the chair went back for more candidates.
+    Missing,
+}
+
+fn read_call(ctx: &mut Context<'_>, poll: &Poll, history: &History) -> Result<Call> {
     let steps = poll_step::page(ctx.conn, &poll.row.id, -1, MAX_STEPS)?;
     let has_gone_back = steps.last().is_some_and(|step| step.action == StepAction::GoBack);
     let opening_phase = if has_gone_back { poll.phase() } else { Phase::RollPublished };
     let opened_on = history.reached.get(&opening_phase).copied();
 
     Ok(match notices::find_nomination_dates(ctx, poll)? {
-        // Earlier releases stored a single day here. In that case, the real deadline appears only
-        // in the notice's text.
-        Some((from, until)) if from == until => None,
-        Some((_, until)) if Some(until) >= opened_on => Some(until),
-        _ => history
-            .reached
-            .get(&Phase::Nominating)
-            .and_then(|day| Planner::new(poll.rules.rules()).nomination_until(*day, history).ok()),
+        Some((from, until)) if from == until => Call::Undated,
+        Some((_, until)) if Some(until) >= opened_on => Call::Until(until),
+        _ => Call::Missing,
     })
 }
 
@@ -131,9 +145,15 @@ pub(crate) fn find_promised_nomination_day(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<Option<Date>> {
-    let deadline = read_history(ctx, poll)?.and_then(|history| history.nomination_until);
-    let promised = notices::find_nomination_dates(ctx, poll)?.map(|(_, until)| until);
-    Ok(deadline.filter(|_| deadline == promised))
+    if !accepts_nominations(poll) {
+        return Ok(None);
+    }
+    let Some(history) = read_history(ctx, poll)? else { return Ok(None) };
+
+    Ok(match read_call(ctx, poll, &history)? {
+        Call::Until(day) => Some(day),
+        Call::Undated | Call::Missing => None,
+    })
 }
 
 /// A proposed calendar.
