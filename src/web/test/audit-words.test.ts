@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { attempt, saidOf } from '../src/audit/faults.ts';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../src/audit/limits.ts';
 import { shown } from '../src/audit/said.ts';
-import { ARCHIVE_CHECKS, RECORD_CHECKS } from '../src/audit/check-words.ts';
+import { ARCHIVE_CHECKS, PUBLIC_RECORD_CHECKS, RECORD_CHECKS } from '../src/audit/check-words.ts';
 import { utf8 } from '../src/crypto/bytes.ts';
 import { Fault } from '../src/crypto/fault.ts';
 import { Note } from '../src/crypto/log/note.ts';
 
 it('every check has a name and a meaning of its own in both languages', () => {
-  for (const checks of [ARCHIVE_CHECKS, RECORD_CHECKS]) {
+  for (const checks of [ARCHIVE_CHECKS, RECORD_CHECKS, PUBLIC_RECORD_CHECKS]) {
     for (const lang of ['zh', 'en'] as const) {
       const texts = Object.values(checks).flatMap(({ name, meaning }) => [name[lang], meaning[lang]]);
       expect(new Set(texts).size).toBe(texts.length);

@@ -111,3 +111,18 @@ export const RECORD_CHECKS: Readonly<Record<RecordCheck, Words>> = {
     ['由约定的钥匙签发，说的就是这份档案', 'validly signed, and matches this record'],
   ),
 };
+
+/** A public record has no archive by area, so these checks show less. */
+export const PUBLIC_RECORD_CHECKS: Readonly<Record<RecordCheck, Words>> = {
+  ...RECORD_CHECKS,
+  pair: words(['选票档案', 'Archive'], ['公开档案只有人数这一份', 'a public record has only the one by people']),
+  turnout: words(['参加情况', 'Turnout'], ['人数算得对，面积都在名册上', 'people are correct; areas are on the roll']),
+  closing: words(
+    ['保管人签字', 'Signatures'],
+    ['保管人签字解密的正是这个人数合计', 'the trustees signed this total by people'],
+  ),
+  outcome: words(
+    ['表决结果', 'Outcome'],
+    ['人数重新算过，与面积的结论不矛盾', 'people recounted; they fit the verdict'],
+  ),
+};

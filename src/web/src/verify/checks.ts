@@ -1,6 +1,6 @@
 /** Separates a file's failed checks, which are always visible, from those that can be collapsed. */
 import { isWrong, type Ran } from '../audit/report.ts';
-import { ARCHIVE_CHECKS, RECORD_CHECKS, type Words } from '../audit/check-words.ts';
+import { ARCHIVE_CHECKS, PUBLIC_RECORD_CHECKS, RECORD_CHECKS, type Words } from '../audit/check-words.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { W as TEXTS } from './words.ts';
 import type { Audited } from './work/messages.ts';
@@ -24,7 +24,7 @@ function groupsOf(opened: Audited): CheckGroup[] {
   if (opened.kind === 'archive') return [{ checks: opened.report.checks, words: ARCHIVE_CHECKS }];
   const [people, area] = opened.report.archives;
   return [
-    { checks: opened.report.checks, words: RECORD_CHECKS },
+    { checks: opened.report.checks, words: opened.report.edition === 'public' ? PUBLIC_RECORD_CHECKS : RECORD_CHECKS },
     { title: TEXTS.byPeople, checks: people.checks, words: ARCHIVE_CHECKS },
     ...(area ? [{ title: TEXTS.byArea, checks: area.checks, words: ARCHIVE_CHECKS }] : []),
   ];
