@@ -38,10 +38,10 @@ describe('beside a result', () => {
   });
 
   it('the second tally, never as the result', async () => {
-    const { remarks } = await view('remarks-where_the_silent_follow_the_majority_that_is_counted_apart.zip');
-    const { silent, items } = remarks.second ?? { silent: { people: 0n, area: 0n }, items: [] };
+    const report = await view('remarks-where_the_silent_follow_the_majority_that_is_counted_apart.zip');
+    const { silent, items } = report.remarks.second ?? { silent: { people: 0n, area: 0n }, items: [] };
     expect(silent.people).toBeGreaterThan(0n);
-    expect(explainSecondTally(silent).zh).toContain('无法核对');
+    expect(explainSecondTally(report)?.zh).toContain('无法核对');
     const sentences = items.flatMap((item) => item.sentences);
     expect(sentences.length).toBeGreaterThan(0);
     for (const { zh, en } of sentences) {

@@ -1,6 +1,6 @@
 /** What has to be said beside a result, in the words of `yepiao verify`: a paragraph each. */
 import type { Identification } from '../audit/record/rules.ts';
-import type { Weight } from '../audit/outcome/weight.ts';
+import { lessOf, type Weight } from '../audit/outcome/weight.ts';
 import { said, shown, type Said } from '../audit/said.ts';
 import { KEYS } from '../public/items/words.ts';
 import { area, people } from './figures.ts';
@@ -100,7 +100,10 @@ export function decisionsOf({ voids, cancelled }: RecordView): Said[] {
 }
 
 /** Explains why no second tally is shown. Counting every non-voter would suggest a verdict without any evidence. */
-export function explainSecondTally(silent: Weight): Said {
+export function explainSecondTally({ remarks, participation, items }: RecordView): Said | undefined {
+  if (!remarks.hasSecondTally || !participation || !items) return undefined;
+
+  const silent = lessOf(participation.entitled, participation.tookPart);
   const [zh, en] = [`${people(silent.people).zh}、面积 ${area(silent.area).zh}`, figures(silent).en];
   return said(
     `规则里写明，选票已送达而没有投票的，另行统计时计入多数。没有表决的业主 ${zh}，档案里没有他们的送达记录，所以这里无法核对这项统计。它不改变表决结果。`,

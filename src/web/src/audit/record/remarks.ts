@@ -36,8 +36,10 @@ export interface Remarks {
   readonly levels: ReadonlyMap<Identification, Weight>;
   /** The same without paper voters, who only signed an envelope. */
   readonly ballotLevels: ReadonlyMap<Identification, Weight>;
+  /** Whether the rule set lets the silent follow the majority in a second tally. */
+  readonly hasSecondTally: boolean;
   /**
-   * The second tally, where the rule set lets the silent follow the majority. They count in it only with proof of delivery and a
+   * That tally, which needs the exact result. The silent count in it only with proof of delivery and a
    * warning, which no record holds: so this is with all of them, the most that there can be.
    */
   readonly second: { readonly silent: Weight; readonly items: readonly SecondItem[] } | undefined;
@@ -50,6 +52,7 @@ export const NO_REMARKS: Remarks = {
   uncosigned: [],
   levels: new Map(),
   ballotLevels: new Map(),
+  hasSecondTally: false,
   second: undefined,
 };
 
@@ -69,6 +72,7 @@ interface Told {
 export function remarksOf(told: Told): Remarks {
   const { opening, roll, cosigned, rules } = told;
   const { id, name, assumed } = rules;
+  const hasSecondTally = rules.nonResponse === 'follows_majority';
   return {
     rules: { id, name, assumed },
     parking: roll && !equals(roll.withParking, roll.withoutParking) ? roll : undefined,
@@ -76,7 +80,8 @@ export function remarksOf(told: Told): Remarks {
     uncosigned: (opening?.cosigners ?? []).map((own) => own.name).filter((own) => !cosigned.includes(own)),
     levels: levelsOf(told, told.history.papers),
     ballotLevels: levelsOf(told, []),
-    second: secondOf(told),
+    hasSecondTally,
+    second: hasSecondTally ? secondOf(told) : undefined,
   };
 }
 
@@ -103,7 +108,7 @@ function levelsOf({ areas, history, lines }: Told, papers: Told['history']['pape
 }
 
 function secondOf({ rules, participation, items }: Told): Remarks['second'] {
-  if (rules.nonResponse !== 'follows_majority' || !participation || !items) return undefined;
+  if (!participation || !items) return undefined;
   const silent = lessOf(participation.entitled, participation.tookPart);
   try {
     return { silent, items: items.map((item) => ({ title: item.title, sentences: followed(item, silent, rules.blank) })) };

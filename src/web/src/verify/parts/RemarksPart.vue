@@ -12,7 +12,7 @@ import type { RecordView } from '../work/messages.ts';
 
 const { report, valid } = defineProps<{ report: RecordView; valid: boolean }>();
 
-const second = computed(() => report.remarks.second);
+const second = computed(() => explainSecondTally(report));
 const remarks = computed(() => [...detailsOf(report), ...decisionsOf(report), ...remarksOf(report)]);
 const howMany = computed(() => said(`${remarks.value.length} 条`, `(${remarks.value.length})`));
 </script>
@@ -20,7 +20,7 @@ const howMany = computed(() => said(`${remarks.value.length} 条`, `(${remarks.v
 <template>
   <FoldPart v-if="second" :title="say(W.second)" :icon="Calculator">
     <p v-if="!valid" class="panel bad">{{ say(W.notRelied) }}</p>
-    <p>{{ say(explainSecondTally(second.silent)) }}</p>
+    <p>{{ say(second) }}</p>
   </FoldPart>
   <FoldPart v-if="remarks.length > 0" :title="say(W.remarks)" :hint="say(howMany)" :icon="Info">
     <p v-if="valid">{{ say(W.remarksIntro) }}</p>
