@@ -79,3 +79,13 @@ it('an annulled election has no winners or alternates', () => {
 it('a tied seat stays unfilled', () => {
   expect(list(elect({ A: weigh(60, 60), B: weigh(60, 60), C: weigh(70, 70) }))).toBe('C 当选, A 得票相同, B 得票相同');
 });
+
+it('a public record lists a tie for a seat before the alternates', () => {
+  const exact = elect({ A: weigh(60, 60), B: weigh(70, 70), C: weigh(70, 70), D: weigh(90, 90) });
+  const committee = { ...exact.committee, alternates: 2 };
+  const votes = exact.options.map(({ both }) => both);
+  const item = { ...exact, committee, readings: decideCommittee(committee, exact.turnout.both, votes) };
+
+  expect(list(item)).toBe('D 当选, B 得票相同, C 得票相同, A 候补');
+  expect(list({ ...item, areaCheck: 'attested' })).toBe(list(item));
+});

@@ -106,12 +106,14 @@ export function listOffers({ options, isAnnulled, readings: { byRule } }: Choice
 
 /** Sorts candidates by the poll's ranking rule, with the elected ones first. */
 export function rankCandidates(item: CommitteeResult): RankedCandidate[] {
-  const { tookPart, elected, alternates } = item.readings.byRule;
+  const { tookPart, elected, alternates, ties } = item.readings.byRule;
   const winners = seated(item);
   const votesFor = (position: number): Weight => item.options[position]?.both ?? ZERO;
 
   // Without areas, only the certificate knows the order of those who have a place.
-  const placed = item.areaCheck === undefined ? [] : [...elected, ...alternates];
+  const tiedForSeats = ties.flatMap(({ candidates, seats }) => (seats > 0 ? candidates : []));
+  const tied = ties.flatMap(({ candidates }) => candidates);
+  const placed = item.areaCheck === undefined ? [] : [...elected, ...tiedForSeats, ...alternates, ...tied];
   const placeOf = (position: number): number => (placed.includes(position) ? placed.indexOf(position) : placed.length);
 
   return [...item.options.entries()]
