@@ -38,6 +38,7 @@ export function useRecord(poll: () => string) {
     if (!opened.valid) return opened.conclusion;
     if (report.value.stage === 'cancelled' || held.some(({ since }) => since === 'cancelled')) return CANCELLED;
     if (poll() && report.value.archives[0].election?.parameters.uuid !== poll()) return OTHER_POLL;
+    if (report.value.edition === 'public') return PUBLIC_RECORD;
 
     const broken = held.find(({ holds, since }) => !holds && since !== 'lost');
     if (!broken) return undefined;
@@ -61,7 +62,7 @@ export function useRecord(poll: () => string) {
     if (audit.state.isOtherZip) throw new ParticipantError(OTHER_ZIP);
     throwProblem();
     // The wrong download is no reason to raise the alarm, which an objection would do.
-    if (report.value?.edition === 'public' && !objection.value) {
+    if (objection.value === PUBLIC_RECORD) {
       audit.again();
       throw new ParticipantError(PUBLIC_RECORD);
     }
