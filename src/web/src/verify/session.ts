@@ -314,8 +314,10 @@ export function useSession(evidence?: EvidenceState) {
 
   async function fetchAndAudit(poll: string): Promise<void> {
     state.step = 'fetching';
+    // The Stop button is already on the screen.
+    fetching = new AbortController();
     const full = await locateFullRecord(poll);
-    const record = await download(full?.path ?? toRecordPath(poll), full?.headers);
+    const record = fetching.signal.aborted ? undefined : await download(full?.path ?? toRecordPath(poll), full?.headers);
     if (record) {
       await audit(record, full ? 'full-record.zip' : 'record.zip', `?poll=${poll}`);
       fetchedRecord.value = record;
