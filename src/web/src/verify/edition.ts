@@ -3,6 +3,7 @@ import type { Edition } from '../audit/head-counts.ts';
 import { findRange, type AreaRange } from '../audit/outcome/area-bounds.ts';
 import type { Weight } from '../audit/outcome/weight.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
+import { isPaperOnly } from './paper-only.ts';
 import type { RecordView } from './work/messages.ts';
 
 /** A head count with its exact area, or with the range that it implies. */
@@ -33,12 +34,8 @@ export const EDITION_TEXTS = {
     'The head count is verified. Checking the area majority and ranking needs the full record.',
   ),
   range: bilingual(
-    '面积是按人数算出的范围：深色是至少，浅色是至多。',
-    'Each area is the range that its head count implies: dark for the least, and light for the most.',
-  ),
-  whyRanges: bilingual(
-    '为防止推算出各户的选择，不公布各选项的精确面积。有疑问的，可以请街道或钥匙保管人核对。',
-    "Exact areas are not published, because they could reveal a household's choice. The subdistrict office or a trustee can check them for you.",
+    '面积是按人数算出的范围：实心的一段是至少，加上淡的一段是至多。',
+    'Each area is the range that its head count implies: the solid bar ends at the least, and the faint bar at the most.',
   ),
   whyRangesAfterCheck: bilingual(
     '精确面积已经核对，与上面的结论一致。为防止推算出各户的选择，这里只写按人数算出的范围。',
@@ -50,6 +47,17 @@ export const EDITION_TEXTS = {
   ),
   printExact: bilingual('报告里写出精确面积（不得张贴）', 'Include exact areas in the report (not for posting)'),
 } satisfies Readonly<Record<string, Bilingual>>;
+
+/** Why the public record has only ranges, and whom to ask. A paper-only poll has no trustees. */
+export function explainRanges(report: RecordView): Bilingual {
+  const checker = isPaperOnly(report)
+    ? bilingual('街道', 'The subdistrict office')
+    : bilingual('街道或钥匙保管人', 'The subdistrict office or a trustee');
+  return bilingual(
+    `为防止推算出各户的选择，不公布各选项的精确面积。有疑问的，可以请${checker.zh}核对。`,
+    `Exact areas are not published, because they could reveal a household's choice. ${checker.en} can check them for you.`,
+  );
+}
 
 /** Whether a record has exact areas that the public does not get. */
 export const hasPrivateAreas = ({ edition, hidesAreas }: RecordView): boolean => edition === 'full' && hidesAreas;

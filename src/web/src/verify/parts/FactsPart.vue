@@ -24,7 +24,7 @@ const facts = computed(() => {
   const rules = opened.kind === 'record' ? opened.report.remarks.rules : undefined;
   const all: [Bilingual, string | undefined][] = [
     [VERIFY_TEXTS.file, file],
-    [bilingual('档案版本', 'Edition'), opened.kind === 'record' ? t(EDITION_NAMES[opened.report.edition]) : undefined],
+    [bilingual('档案种类', 'Edition'), opened.kind === 'record' ? t(EDITION_NAMES[opened.report.edition]) : undefined],
     [VERIFY_TEXTS.election, election?.parameters.name],
     [VERIFY_TEXTS.id, election?.parameters.uuid],
     [bilingual('第一轮的编号', 'First round'), opened.kind === 'record' ? opened.report.follows : undefined],

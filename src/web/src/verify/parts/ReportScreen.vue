@@ -109,6 +109,7 @@ function save(): void {
   </ReportActions>
   <template v-if="record">
     <ResultCards v-if="opened.valid && record.items" :report="record" />
+    <p v-if="hasPrivateAreas(record)" class="hint">{{ t(EDITION_TEXTS.doNotPost) }}</p>
     <p v-for="(line, index) in notesOf(record)" :key="`note${index}`">{{ t(line) }}</p>
     <p v-for="(line, index) in keyFactsOf(record)" :key="`fact${index}`" class="hint">{{ t(line) }}</p>
   </template>

@@ -6,7 +6,7 @@ import { listAttested } from '../../audit/record/report.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { meaningOf, tagOf } from '../../public/result/verdict.ts';
-import { EDITION_TEXTS, hasPrivateAreas, toVotes } from '../edition.ts';
+import { EDITION_TEXTS, explainRanges, toVotes } from '../edition.ts';
 import { listOffers, outcomeOf, rankCandidates } from '../outcome.ts';
 import { joinSentences } from '../sheet/sheet.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
@@ -36,7 +36,7 @@ const matters = computed(() =>
   ),
 );
 
-const RANGES = joinSentences([EDITION_TEXTS.range, EDITION_TEXTS.whyRanges]);
+const rangeNote = computed(() => joinSentences([EDITION_TEXTS.range, explainRanges(report)]));
 
 const describeSeats = (seats: number): Bilingual =>
   bilingual(
@@ -99,6 +99,5 @@ const describeMajority = (isSpecial: boolean): Bilingual =>
       </div>
     </div>
   </section>
-  <p v-if="report.edition === 'public'" class="hint">{{ t(RANGES) }}</p>
-  <p v-else-if="hasPrivateAreas(report)" class="hint">{{ t(EDITION_TEXTS.doNotPost) }}</p>
+  <p v-if="report.edition === 'public'" class="hint">{{ t(rangeNote) }}</p>
 </template>

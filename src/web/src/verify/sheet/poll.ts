@@ -10,7 +10,7 @@ import { day } from '../../base/figures.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { tagOf } from '../../public/result/verdict.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
-import { EDITION_CHECKED, EDITION_TEXTS, hasPrivateAreas, inPublicTerms, toVotes } from '../edition.ts';
+import { EDITION_CHECKED, EDITION_TEXTS, explainRanges, hasPrivateAreas, inPublicTerms, toVotes } from '../edition.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
 import { levels } from '../remarks.ts';
@@ -178,11 +178,11 @@ function describeAreas(checked: RecordView, printed: RecordView): Bilingual[] {
   if (checked.edition === 'full') return [EDITION_TEXTS.whyRangesAfterCheck];
 
   const numbers = listAttested(checked);
-  if (numbers.length === 0) return [EDITION_TEXTS.whyRanges];
+  if (numbers.length === 0) return [explainRanges(checked)];
 
   const items = `${numbers.length === 1 ? 'Item' : 'Items'} ${numbers.join(', ')}`;
   const { zh, en } = EDITION_TEXTS.attested;
-  return [bilingual(`第 ${numbers.join('、')} 项：${zh}`, `${items}: ${en}`), EDITION_TEXTS.whyRanges];
+  return [bilingual(`第 ${numbers.join('、')} 项：${zh}`, `${items}: ${en}`), explainRanges(checked)];
 }
 
 const writeCaveat = ({ stage, log, edition }: RecordView): Bilingual =>
