@@ -301,6 +301,21 @@ fn a_poll_follows_a_restore_that_undoes_corrections(server: &Server) {
     assert!(!list_public_rooms(&election).contains(&"102".to_owned()));
 }
 
+fn a_poll_follows_a_restore_that_keeps_a_registration(server: &Server) {
+    let election = Election::nominating(server);
+    let roll = roll_of(&election);
+    let published = roll.newest_version();
+    let rooms = list_public_rooms(&election);
+
+    claims::submit(server, &roll.community, &claims::of("1-1-102", "孙立新", "13904310001"));
+    claims::confirm_newest(&roll.chair, &roll.community, "replaces");
+    roll.send("DELETE", "1/1/101", &[]).ok(204);
+    roll.restore(&published);
+
+    assert_eq!(list_public_rooms(&election), rooms);
+    assert_eq!(roll.send("GET", "1/1/102", &[]).ok(200)["names"], "孙**");
+}
+
 /// Otherwise, one staff member could swap the roll without a new display period.
 fn a_poll_does_not_follow_a_restore_of_another_roll(server: &Server) {
     let election = Election::with_published_roll(server, &nominations::roll());
@@ -346,6 +361,7 @@ stories!(
     the_usual_spelling_of_a_room_wins,
     an_import_keeps_the_spelling_of_listed_flats,
     a_poll_follows_a_restore_that_undoes_corrections,
+    a_poll_follows_a_restore_that_keeps_a_registration,
     a_poll_does_not_follow_a_restore_of_another_roll,
     the_exported_roll_is_refused_as_a_whole,
 );

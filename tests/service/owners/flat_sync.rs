@@ -107,6 +107,19 @@ impl<'s> Firm<'s> {
         confirm_newest(&self.chair, &self.community, becomes);
     }
 
+    fn newest_version(&self) -> Value {
+        self.chair.get(&self.path("versions")).ok(200)["items"][0]["id"].take()
+    }
+
+    fn preview_restore(&self, version: &Value) -> Value {
+        self.chair.get(&self.path(&format!("versions/{}/preview", text(version)))).ok(200)
+    }
+
+    fn restore(&self, version: &Value) -> Answer {
+        let body = json!({ "base": self.newest_version(), "reason": "改错了" });
+        self.chair.post(&self.path(&format!("versions/{}/restore", text(version))), &body)
+    }
+
     fn count_writes(&self) -> [i64; 3] {
         count_tables(self.server, ["rolls", "audit_entries", "messages"])
     }
@@ -237,6 +250,50 @@ fn old_data_cannot_undo_a_registration_but_a_sale_applies(server: &Server) {
 
     firm.put("3/2/501", &json!({ "area_centi_m2": 9000 })).ok(200);
     assert_eq!(firm.put("3/2/501", &owned_by(&["孙七"])).ok(200)["names"], "孙**");
+}
+
+fn a_restore_keeps_a_later_registration_until_it_is_undone(server: &Server) {
+    let firm = Firm::new(server, &build_roll());
+    let first = firm.newest_version();
+    firm.register("3-2-501", "王五", "replaces");
+    let registered = firm.look("3/2/501")["owners"].take();
+    firm.correct("3/2/501", json!({ "area_centi_m2": 9000 }));
+    firm.correct("3/2/502", json!({ "leave_out": true }));
+
+    let preview = firm.preview_restore(&first);
+    let (changes, warning) = (&preview["changes"], &preview["warnings"][0]);
+    assert_eq!(preview["changed_units"], 2);
+    assert_eq!([&changes[0]["room"], &changes[1]["room"]], ["501", "502"]);
+    assert_eq!(changes[0]["facets"], json!(["area"]));
+    assert_eq!([&warning["code"], &warning["unit"]["room"]], ["registration_kept", "501"]);
+    assert!(preview["lost_registrations"].is_null(), "{preview}");
+
+    firm.restore(&first).ok(201);
+    assert_eq!(firm.look("3/2/501")["owners"], registered);
+    assert_eq!(firm.get("3/2/501").ok(200)["area_centi_m2"], 8956);
+    firm.get("3/2/502").ok(200);
+    firm.put("3/2/501", &owned_by(&["王五"])).ok(200);
+    firm.restore(&first).ok(200);
+
+    let list = format!("/api/v1/communities/{}/claims", firm.community);
+    let claim = format!("{list}/{}", text(&firm.chair.get(&list).ok(200)["items"][0]["id"]));
+    let seen = firm.chair.request("POST", &format!("{claim}/look")).send();
+    let undo = json!({ "reason": "not_proven", "answer": "看错了房号", "undo": true });
+    let reject = firm.chair.request("POST", &format!("{claim}/reject"));
+    reject.header("If-Match", &seen.etag()).json(&undo).send().ok(200);
+    assert_eq!(firm.get("3/2/501").ok(200)["names"], "张**");
+}
+
+fn a_restore_undoes_a_mistake_that_followed_a_registration(server: &Server) {
+    let firm = Firm::new(server, &build_roll());
+    firm.register("3-2-501", "王五", "replaces");
+    let registered = firm.newest_version();
+    firm.correct("3/2/501", owned_by(&["王五", "赵六"]));
+
+    assert_eq!(firm.preview_restore(&registered)["warnings"], json!([]));
+    firm.restore(&registered).ok(201);
+
+    assert_eq!(firm.get("3/2/501").ok(200)["names"], "王**");
 }
 
 fn old_data_cannot_undo_what_staff_corrected(server: &Server) {
@@ -613,6 +670,8 @@ stories!(
     the_first_roll_has_to_be_imported,
     resending_a_flat_writes_nothing_and_keeps_what_others_added,
     old_data_cannot_undo_a_registration_but_a_sale_applies,
+    a_restore_keeps_a_later_registration_until_it_is_undone,
+    a_restore_undoes_a_mistake_that_followed_a_registration,
     old_data_cannot_undo_what_staff_corrected,
     an_import_with_a_roll_token_cannot_undo_what_staff_corrected,
     an_import_with_a_roll_token_keeps_what_its_rows_omit,

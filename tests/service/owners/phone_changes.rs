@@ -298,13 +298,9 @@ fn a_roll_change_preview_counts_invalidated_responses_and_changed_phones(server:
     );
 
     fixture.correct(103, &json!({ "id_number": id_number(903), "phone": MEMBERS_PHONE }));
-    assert_eq!(
-        fixture
-            .chair
-            .get(&fixture.path(&format!("roll/versions/{}/preview", fixture.first_version)))
-            .ok(200),
-        effects(0, 1)
-    );
+    let path = fixture.path(&format!("roll/versions/{}/preview", fixture.first_version));
+    let restore = fixture.chair.get(&path).ok(200);
+    assert_eq!([&restore["lapsing_lines"], &restore["changed_phones"]], [0, 1]);
 }
 
 fn a_former_owner_can_get_a_token_but_cannot_respond(server: &Server) {

@@ -188,15 +188,15 @@ fn a_correction_that_a_restored_version_took_back_stays_out(server: &Server) {
     let Announced { chair, community, .. } = &fixture.poll;
     fixture.register_both();
     set_owners(chair, community, "102", &json!([{ "name": "陈新" }]));
+    fixture.import_unrelated_flat();
 
     let path = format!("{}/roll/versions", fixture.community);
     let body = json!({ "base": chair.get(&path).ok(200)["items"][0]["id"], "reason": "改错了" });
     let first = format!("{path}/{}", fixture.published.as_str().unwrap());
-    assert_eq!(chair.get(&format!("{first}/preview")).ok(200)["lost_registrations"], 2);
     chair.post(&format!("{first}/restore"), &body).ok(201);
 
-    fixture.announce(&Value::Null).problem(409, "newer_roll");
-    fixture.assert_announces_both(&fixture.published);
+    assert_eq!(fixture.list_newest_voters(), REGISTERED);
+    fixture.assert_announces_both(&Value::Null);
 }
 
 fn a_file_still_changes_areas_and_brings_other_owners(server: &Server) {

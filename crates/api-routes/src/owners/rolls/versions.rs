@@ -20,7 +20,7 @@ use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 
 use crate::owners::rolls::decisions::CheckedChange;
-use crate::owners::rolls::views::RollEffects;
+use crate::owners::rolls::views::{ImportWarning, RollEffects};
 
 /// Path parameters of a roll version.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -373,10 +373,13 @@ struct RestoreVersionBody {
 
 /// Restore an older version of the roll.
 ///
-/// The content is copied into a new version, so no version is lost. A poll follows the restore if
-/// it only undoes corrections that staff made since the roll was published. Otherwise, publish the
-/// roll again. Polls whose meeting was announced keep their roll. Only the chair and members may do
-/// this.
+/// The content is copied into a new version, so no version is lost. A flat keeps its owners if one
+/// of them registered after that version, which the preview shows. To take a registration back,
+/// reject its claim with `undo`.
+///
+/// A poll follows the restore if it only undoes corrections that staff made since the roll was
+/// published. Otherwise, publish the roll again. Polls whose meeting was announced keep their roll.
+/// Only the chair and members may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/versions/{version}/restore",
@@ -386,7 +389,7 @@ struct RestoreVersionBody {
     request_body = RestoreVersionBody,
     responses(
         (status = 201, description = "The new version", body = RollVersion),
-        (status = 200, description = "The newest version has the same content", body = RollVersion)
+        (status = 200, description = "Nothing changes. The newest version", body = RollVersion)
     )
 )]
 async fn restore_version(
@@ -409,7 +412,31 @@ async fn restore_version(
     .await
 }
 
-/// Preview how restoring an older version of the roll would affect owners.
+/// What restoring an older version of the roll would do.
+#[derive(Serialize, ToSchema)]
+struct RestorationPreview {
+    #[serde(flatten)]
+    effects: RollEffects,
+    /// The number of units that would be added, changed or removed.
+    changed_units: usize,
+    /// The first 100 of those units, ordered by building, stairwell and room.
+    changes: Vec<RollChange>,
+    /// The units that keep their owners, because one of them registered after that version.
+    warnings: Vec<ImportWarning>,
+}
+
+impl From<restore::Prediction> for RestorationPreview {
+    fn from(prediction: restore::Prediction) -> Self {
+        Self {
+            effects: prediction.effects.into(),
+            changed_units: prediction.changed_units,
+            changes: prediction.changes.into_iter().map(RollChange::from).collect(),
+            warnings: prediction.kept_units.iter().map(ImportWarning::from).collect(),
+        }
+    }
+}
+
+/// Preview which flats and owners restoring an older version of the roll would affect.
 ///
 /// Only the chair and members may do this.
 #[utoipa::path(
@@ -418,13 +445,11 @@ async fn restore_version(
     tag = "rolls",
     operation_id = "effects",
     params(VersionPath),
-    responses((status = 200, description = "The effects", body = RollEffects))
+    responses((status = 200, description = "The effects", body = RestorationPreview))
 )]
 fn preview_restoration(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
-        reply::json(
-            200,
-            &RollEffects::from(restore::predict_restoration(ctx, access, &path.version)?),
-        )
+        let prediction = restore::predict_restoration(ctx, access, &path.version)?;
+        reply::json(200, &RestorationPreview::from(prediction))
     })
 }

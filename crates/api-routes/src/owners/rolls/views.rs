@@ -45,7 +45,7 @@ impl From<Effects> for RollEffects {
 
 /// A unit for which part of the file is ignored, because it predates a confirmed claim, a correction
 /// or a death. If the file is right, reject the claim with `undo`. If there is no claim, send the
-/// unit in `overwrite` when you take the import.
+/// unit in `overwrite` when you take the import. The preview of a restore has these warnings too.
 #[derive(Serialize, ToSchema)]
 pub(super) struct ImportWarning {
     /// `registration_kept` or `correction_kept`.

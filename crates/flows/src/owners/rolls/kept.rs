@@ -1,4 +1,5 @@
-//! Keeps registrations, corrections and deaths when an outdated file replaces the roll.
+//! Keeps registrations, corrections and deaths when an outdated file replaces the roll, and
+//! registrations when an older version does.
 //!
 //! The property company's file usually lags behind the owners' own documents. If it shows a value as
 //! it was before a change, the file is out of date and the roll keeps its own. Any other value is
@@ -34,6 +35,7 @@ enum Lag {
     Use,
     AddedUnit,
     RemovedUnit,
+    LaterRegistration,
 }
 
 impl Lag {
@@ -64,12 +66,16 @@ impl Lag {
             Self::RemovedUnit => {
                 ["这套房已经从名册上去掉，文件里还有", "the file still has this removed flat"]
             }
+            Self::LaterRegistration => [
+                "那一版以后确认过业主登记，业主保持不变",
+                "a registration was confirmed after that version, so the owners stay as they are",
+            ],
         };
         text.map(str::to_owned)
     }
 }
 
-/// A unit for which an import ignores part of the file.
+/// A unit for which part of a file, or of a restored version, is ignored.
 pub struct KeptUnit {
     /// `None` unless a registration is the cause.
     pub claim_number: Option<String>,
@@ -88,7 +94,9 @@ impl KeptUnit {
     }
 
     fn has_owners_from_roll(&self) -> bool {
-        self.lags.iter().any(|lag| matches!(lag, Lag::Owners | Lag::IdNumbers | Lag::AddedUnit))
+        self.lags.iter().any(|lag| {
+            matches!(lag, Lag::Owners | Lag::IdNumbers | Lag::AddedUnit | Lag::LaterRegistration)
+        })
     }
 }
 
@@ -107,17 +115,48 @@ pub(super) fn carry_changes(
     let mut kept = keep_registrations(ctx, base, &mut imported)?;
     kept.extend(keep_corrections(ctx, base, &mut imported, overwritten)?);
 
-    let from_roll = kept.iter().filter(|kept| kept.has_owners_from_roll());
-    let mut from_roll: Vec<Unit> =
-        from_roll.filter_map(|kept| imported.remove(&kept.unit.sort_key())).collect();
-    units.extend(imported.into_values());
-    adopt_spellings(&mut from_roll, units);
-    units.append(&mut from_roll);
-
+    move_units(imported, &kept, units);
     if !kept.is_empty() {
         drop_unused_phones(ctx, &base.community_id, units, phones);
     }
     Ok(kept)
+}
+
+/// Gives an older version's units the current owners wherever these registrations are in force, and
+/// lists the affected units.
+pub(super) fn carry_registrations(
+    units: &mut Vec<Unit>,
+    registrations: Vec<Registration>,
+) -> Vec<KeptUnit> {
+    let mut restored: Units = units.drain(..).map(|unit| (unit.address.sort_key(), unit)).collect();
+
+    let mut kept = Vec::new();
+    for Registration { claim_number, current, .. } in registrations {
+        let key = current.address.sort_key();
+        match restored.get_mut(&key) {
+            Some(unit) if unit.content.owners == current.content.owners => continue,
+            Some(unit) => copy_owners(&mut unit.content, &current.content),
+            None => {
+                restored.insert(key, current.clone());
+            }
+        }
+        let lags = vec![Lag::LaterRegistration];
+        kept.push(KeptUnit { claim_number, unit: current.address, lags });
+    }
+
+    kept.sort_by_cached_key(|kept| kept.unit.sort_key());
+    move_units(restored, &kept, units);
+    kept
+}
+
+/// Moves `updated` into `units`, with one name for each ID number.
+fn move_units(mut updated: Units, kept: &[KeptUnit], units: &mut Vec<Unit>) {
+    let from_roll = kept.iter().filter(|kept| kept.has_owners_from_roll());
+    let mut from_roll: Vec<Unit> =
+        from_roll.filter_map(|kept| updated.remove(&kept.unit.sort_key())).collect();
+    units.extend(updated.into_values());
+    adopt_spellings(&mut from_roll, units);
+    units.append(&mut from_roll);
 }
 
 fn keep_registrations(

@@ -1,6 +1,10 @@
 //! Restores an older version of the roll, for example after the wrong file was imported.
+//!
+//! A restore keeps the registrations that were confirmed after that version, as an import does.
+//! Their owners hold a receipt, so only undoing the claim, which tells them, takes one back.
 
 use yepiao_assembly::course::Phase;
+use yepiao_election::roll::Change;
 use yepiao_store::base::stored_bytes::UNIT_BYTES;
 use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
@@ -14,11 +18,13 @@ use crate::owners::phone_changes::{Cause, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::{
-    NewVersion, NextVersion, RemovalLimit, SavedVersion, prepare_version,
+    MAX_LISTED_UNITS, NewVersion, NextVersion, RemovalLimit, SavedVersion, prepare_version,
 };
 use crate::owners::rolls::effects::{self, Effects};
-use crate::owners::rolls::registrations::is_made_by;
-use crate::owners::rolls::version::{Version, latest, lock_latest_version};
+use crate::owners::rolls::kept::{KeptUnit, carry_registrations};
+use crate::owners::rolls::registrations::{self, Registration, is_made_by};
+use crate::owners::rolls::unknown;
+use crate::owners::rolls::version::{Version, latest, load_roll, lock_latest_version};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// A restoration that is computed, but not written yet.
@@ -45,8 +51,7 @@ pub fn prepare_restoration(
     let old = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     let previous = newest.filter(|newest| newest.id == *base).ok_or(Refusal::Stale)?;
 
-    let origin = classify(ctx, &old, &previous)?;
-    let units = load_units(ctx, &old)?;
+    let Plan { origin, units, .. } = plan_restoration(ctx, &old, &previous)?;
     // Going back and forth between two versions stores a whole roll each time, without any upload.
     room::check(ctx, community, units.len().saturating_mul(UNIT_BYTES), Allowance::Staff)?;
 
@@ -85,21 +90,34 @@ pub fn restore(
     Ok(saved)
 }
 
-/// Undoing corrections is a correction too, so a poll follows it and lists it in public. Staff
-/// could make each of those changes by hand. Any other restore must be published, like a file.
-fn classify(ctx: &mut Context<'_>, old: &Version, newest: &Version) -> Result<RollOrigin> {
+/// What the roll would be after a restore.
+struct Plan {
+    origin: RollOrigin,
+    units: Vec<Unit>,
+    kept_units: Vec<KeptUnit>,
+}
+
+fn plan_restoration(ctx: &mut Context<'_>, old: &Version, newest: &Version) -> Result<Plan> {
     let community = &old.community_id;
+    let mut units = load_units(ctx, old)?;
     let count = newest.number.saturating_sub(old.number);
     let undone = roll::page(ctx.conn, community, newest.number.saturating_add(1), count)?;
 
-    // An owner's registration stays in a poll until it is rejected, which tells the owner.
-    let claims = claim::list_confirmed(ctx.conn, community)?;
-    let is_correction = |version: &Version| {
-        version.is_amendment() && !claims.iter().any(|claim| is_made_by(version, claim))
-    };
+    let mut claims = claim::list_confirmed(ctx.conn, community)?;
+    claims.retain(|claim| undone.iter().any(|version| is_made_by(version, claim)));
+    let mut in_force = registrations::load(ctx, newest, &claims)?;
+    in_force.retain(Registration::is_in_force);
 
-    let is_undo = undone.iter().all(is_correction) && !is_any_on_display(ctx, community, &undone)?;
-    Ok(if is_undo { RollOrigin::Amendment } else { RollOrigin::Import })
+    // Undoing corrections is a correction too, so a poll follows it and lists it in public. Staff
+    // could make each of those changes by hand. Any other restore must be published, like a file.
+    // That includes going back beyond a registration whose owner has since been replaced.
+    let is_undo = undone.iter().all(Version::is_amendment)
+        && in_force.len() == claims.len()
+        && !is_any_on_display(ctx, community, &undone)?;
+    let origin = if is_undo { RollOrigin::Amendment } else { RollOrigin::Import };
+
+    let kept_units = carry_registrations(&mut units, in_force);
+    Ok(Plan { origin, units, kept_units })
 }
 
 /// Whether a poll that still follows corrections has published one of these versions.
@@ -118,16 +136,38 @@ fn is_any_on_display(
     Ok(false)
 }
 
-/// Predicts how [`restore`] would affect the owners, without writing anything.
+/// What [`restore`] would do.
+pub struct Prediction {
+    pub effects: Effects,
+    /// The number of units that would change.
+    pub changed_units: usize,
+    /// The first of those changes, ordered by building, stairwell and room.
+    pub changes: Vec<Change>,
+    pub kept_units: Vec<KeptUnit>,
+}
+
+/// Predicts how [`restore`] would affect the roll and its owners, without writing anything.
 pub fn predict_restoration(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     version: &RollId,
-) -> Result<Effects> {
-    let old = roll::by_id(ctx.conn, access.community(), version)?.ok_or(Error::NotFound)?;
-    let base = latest(ctx, access.community())?.ok_or(Error::NotFound)?;
-    let units = load_units(ctx, &old)?;
-    effects::predict(ctx, &base, old.counting(), units, GivenPhones::new())
+) -> Result<Prediction> {
+    let community = access.community();
+    let old = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
+    let base = latest(ctx, community)?.ok_or(Error::NotFound)?;
+    let Plan { units, kept_units, .. } = plan_restoration(ctx, &old, &base)?;
+
+    let mut changes = {
+        let (_, before) = load_roll(ctx, community, &base.id)?;
+        let after =
+            Unit::build_roll(&units, old.counting()).map_err(|_| Refusal::RollContradicts)?;
+        unknown::list_labelled_changes(&before, &after)
+    };
+    let changed_units = changes.len();
+    changes.truncate(MAX_LISTED_UNITS);
+
+    let effects = effects::predict(ctx, &base, old.counting(), units, GivenPhones::new())?;
+    Ok(Prediction { effects, changed_units, changes, kept_units })
 }
 
 pub(super) fn load_units(ctx: &mut Context<'_>, version: &Version) -> Result<Vec<Unit>> {
