@@ -2,18 +2,17 @@
 /** Lists the flats that changed between two versions of the roll. */
 import { computed } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { area, room } from '../../base/figures.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { useQuery, type Schema } from '../../base/query.ts';
+import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import { readWhole } from '../whole.ts';
-import { linkToFlat } from './flats.ts';
+import ChangesTable from './ChangesTable.vue';
 import RollTabs from './RollTabs.vue';
-import { CHANGED_FIELD_LABELS, TEXTS, USES, versionName } from './words.ts';
+import { TEXTS, versionName } from './words.ts';
 
 const { community, version } = defineProps<{ community: string; version: string }>();
 const route = useRoute();
@@ -49,9 +48,6 @@ const loadPage = ({ cursor }: ListQuery) =>
       },
     }),
   );
-
-const describeUnit = (unit: Schema<'UnitShown'>): string =>
-  [unit.name, t(area(unit.area_centi_m2)), t(USES[unit.use])].join(' · ');
 </script>
 
 <template>
@@ -73,39 +69,7 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
       </p>
       <ListFrame :key="since" :page="loadPage">
         <template #default="{ rows }">
-          <div class="scroll">
-            <table class="list">
-              <thead>
-                <tr>
-                  <th>{{ t(TEXTS.room) }}</th>
-                  <th>{{ t(TEXTS.what) }}</th>
-                  <th>{{ t(TEXTS.before) }}</th>
-                  <th>{{ t(TEXTS.after) }}</th>
-                </tr>
-              </thead>
-              <tbody>
-                <tr v-for="change in rows" :key="change.building + change.stair + change.room">
-                  <td>
-                    <RouterLink v-if="change.after" :to="linkToFlat(community, change)">
-                      {{ t(room(change)) }}
-                    </RouterLink>
-                    <template v-else>{{ t(room(change)) }}</template>
-                  </td>
-                  <td>
-                    {{
-                      !change.before
-                        ? t(TEXTS.added)
-                        : !change.after
-                          ? t(TEXTS.removed)
-                          : change.facets.map((facet) => t(CHANGED_FIELD_LABELS[facet])).join(' · ')
-                    }}
-                  </td>
-                  <td>{{ change.before ? describeUnit(change.before) : '–' }}</td>
-                  <td>{{ change.after ? describeUnit(change.after) : '–' }}</td>
-                </tr>
-              </tbody>
-            </table>
-          </div>
+          <ChangesTable :community="community" :changes="rows" current="after" />
         </template>
         <template #none><p class="empty">{{ t(TEXTS.same) }}</p></template>
       </ListFrame>

@@ -1,0 +1,54 @@
+<script setup lang="ts">
+/** Shows flats before and after a change of the roll. */
+import { area, room } from '../../base/figures.ts';
+import type { Schema } from '../../base/query.ts';
+import { t } from '../../i18n/index.ts';
+import { linkToFlat } from './flats.ts';
+import { CHANGED_FIELD_LABELS, TEXTS, USES } from './words.ts';
+
+defineProps<{
+  community: string;
+  changes: readonly Schema<'RollChange'>[];
+  /** The side that is on the roll. A flat that is missing there has no page to link to. */
+  current: 'before' | 'after';
+}>();
+
+const describeUnit = (unit: Schema<'UnitShown'>): string =>
+  [unit.name, t(area(unit.area_centi_m2)), t(USES[unit.use])].join(' · ');
+</script>
+
+<template>
+  <div class="scroll">
+    <table class="list">
+      <thead>
+        <tr>
+          <th>{{ t(TEXTS.room) }}</th>
+          <th>{{ t(TEXTS.what) }}</th>
+          <th>{{ t(TEXTS.before) }}</th>
+          <th>{{ t(TEXTS.after) }}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="change in changes" :key="change.building + change.stair + change.room">
+          <td>
+            <RouterLink v-if="change[current]" :to="linkToFlat(community, change)">
+              {{ t(room(change)) }}
+            </RouterLink>
+            <template v-else>{{ t(room(change)) }}</template>
+          </td>
+          <td>
+            {{
+              !change.before
+                ? t(TEXTS.added)
+                : !change.after
+                  ? t(TEXTS.removed)
+                  : change.facets.map((facet) => t(CHANGED_FIELD_LABELS[facet])).join(' · ')
+            }}
+          </td>
+          <td>{{ change.before ? describeUnit(change.before) : '–' }}</td>
+          <td>{{ change.after ? describeUnit(change.after) : '–' }}</td>
+        </tr>
+      </tbody>
+    </table>
+  </div>
+</template>
