@@ -125,6 +125,27 @@ fn a_missing_stairwell_does_not_add_a_listed_flat_again(server: &Server) {
     assert_eq!(roll.put("3/-/101").ok(200)["link"], roll.path("flats/3/-/101"));
 }
 
+fn a_missing_building_does_not_add_a_listed_unit_again(server: &Server) {
+    let write_space = |room: &str| {
+        format!("房号,用途,专有面积,权利人姓名,证件号码\n{room},车位,12.84,孙立新,{}\n", number(9))
+    };
+    let roll = Roll::of_three_flats(server);
+    roll.put("地库/-/B002").ok(201);
+    let before = roll.list();
+
+    assert_similar(&roll.put("-/-/B002"), "地库-B002");
+    assert_similar(&roll.put("-/-/B2"), "地库-B002");
+    assert_similar(&roll.put("-/1/201"), "3-1-201");
+    assert_similar(&roll.import(&write_space("B002"), true), "地库-B002");
+    assert_eq!(roll.list(), before);
+
+    roll.put("-/-/B003").ok(201);
+    assert_similar(&roll.put("地库/-/B003"), "B003");
+
+    roll.import(&write_space("101"), true).ok(201);
+    roll.put("4/1/101").ok(201);
+}
+
 fn a_registration_does_not_add_a_listed_flat_again(server: &Server) {
     let roll = Roll::of_three_flats(server);
     claims::submit(server, &roll.community, &claims::of("3栋201", "王秀兰", "13904310001"));
@@ -351,6 +372,7 @@ fn the_exported_roll_is_refused_as_a_whole(server: &Server) {
 stories!(
     a_null_or_a_dropped_zero_does_not_add_a_listed_flat_again,
     a_missing_stairwell_does_not_add_a_listed_flat_again,
+    a_missing_building_does_not_add_a_listed_unit_again,
     a_registration_does_not_add_a_listed_flat_again,
     a_put_never_changes_a_flat_of_another_phase,
     a_put_tells_the_phases_of_a_roll_apart,

@@ -193,10 +193,8 @@ fn a_flat_can_be_added_and_removed_at_any_address(server: &Server) {
 
 /// If a roll has only one building, an address may omit it.
 fn deleting_a_flat_twice_spares_one_with_a_similar_address(server: &Server) {
-    let firm = Firm::new(server, &build_roll());
-    firm.put("4/-/101", &new_flat("王五")).ok(201);
-    firm.put("-/2/501", &new_flat("赵六")).ok(201);
-    firm.delete("4/-/101").ok(204);
+    let first_row = format!("\n,2,501,50.00,赵六,{},,\n", number(4));
+    let firm = Firm::new(server, &build_roll().replacen('\n', &first_row, 1));
 
     firm.delete("-/2/501").ok(204);
     firm.delete("-/2/501").ok(204);

@@ -101,3 +101,10 @@ pub fn may_be_same_door(one: &UnitAddress, other: &UnitAddress) -> bool {
     split_room(&one.room) == split_room(&other.room)
         && (one.stair == other.stair || one.stair.is_empty() || other.stair.is_empty())
 }
+
+/// Whether a new address may be a listed one although one of them has no building, as with `B002`
+/// and `地库-B002`. A listed `101` without a stairwell does not stand for every building's 101.
+pub fn may_omit_building(new: &UnitAddress, listed: &UnitAddress) -> bool {
+    may_be_same_door(new, listed)
+        && (new.building.is_empty() || (listed.building.is_empty() && new.stair == listed.stair))
+}

@@ -60,13 +60,13 @@ refusal_table! {
             "This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat"
         ]
     ),
-    /// A new flat's address differs from a listed one only in its stairwell or phase.
+    /// A new flat's address differs from a listed one only in its building, stairwell or phase.
     FlatSimilar => (
         409,
         "flat_similar",
         [
-            "名册上有房号相同的房屋，只是单元或分期写得不一样。是同一套的，请照名册上的地址写，业主登记的请业主重新登记；确实是另一套的，请把两套写在同一份文件里导入",
-            "The roll has a flat with this number, but its stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both"
+            "名册上有房号相同的房屋，只是楼栋、单元或分期写得不一样。是同一套的，请照名册上的地址写，业主登记的请业主重新登记；确实是另一套的，请把两套写在同一份文件里导入",
+            "The roll has a flat with this number, but its building, stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both"
         ]
     ),
     /// A file for one phase would replace the owners of a roll that names no phase.

@@ -4,13 +4,13 @@
 //! A lookup may guess, because a name or a document is checked afterwards. A write may not: it
 //! changes a flat only if the address is certain, and adds one only if no listed flat is similar.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::roll_import::{Preview, is_implausible_address};
 use yepiao_assembly::spelling::address::{self, Site};
 use yepiao_assembly::spelling::listed;
-use yepiao_election::roll::UnitAddress;
+use yepiao_election::roll::{UnitAddress, UnitUse};
 use yepiao_store::accounts::community;
 use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit::{self, UnitRow};
@@ -100,7 +100,7 @@ pub(super) fn check_new_flat(
     check_no_similar_flat(ctx, community, flat)
 }
 
-/// Refuses a new flat that the roll may list with or without a stairwell or phase.
+/// Refuses a new flat that the roll may list with or without a building, stairwell or phase.
 pub(crate) fn check_no_similar_flat(
     ctx: &mut Context<'_>,
     community: &CommunityId,
@@ -115,14 +115,17 @@ pub(crate) fn check_no_similar_flat(
     // A building without a phase may be that of any phase.
     let on_roll = address::building_on_roll(&flat.building, &buildings);
     let is_open = !buildings.contains(&on_roll) && address::part_of(&flat.building).is_none();
-    let may_be_meant =
-        |name: &&String| **name == on_roll || (is_open && strip_zone(name) == flat.building);
 
     let mut similar = Vec::new();
-    for building in buildings.iter().filter(may_be_meant) {
-        similar.extend(list_flats(ctx, community, building)?);
+    for building in &buildings {
+        if *building == on_roll || (is_open && strip_zone(building) == flat.building) {
+            let others = list_flats(ctx, community, building)?.into_iter();
+            similar.extend(others.filter(|other| listed::may_be_same_door(flat, other)));
+        } else if building.is_empty() || flat.building.is_empty() {
+            let others = list_flats(ctx, community, building)?.into_iter();
+            similar.extend(others.filter(|other| listed::may_omit_building(flat, other)));
+        }
     }
-    similar.retain(|other| listed::may_be_same_door(flat, other));
     refuse_similar(similar.iter().map(|other| (flat, other)))
 }
 
@@ -171,25 +174,44 @@ fn check_none_is_kept_twice<'u>(
     let to_key = |Unit { address, .. }: &Unit| {
         (strip_zone(&address.building), listed::split_room(&address.room).1.to_owned())
     };
-    let mut by_number: HashMap<_, Vec<&Unit>> = HashMap::new();
+    let mut by_number: HashMap<String, BTreeMap<String, Vec<&Unit>>> = HashMap::new();
     for unit in kept {
-        by_number.entry(to_key(unit)).or_default().push(unit);
+        let (building, number) = to_key(unit);
+        by_number.entry(number).or_default().entry(building).or_default().push(unit);
+    }
+
+    refuse_similar(added.filter_map(|new| {
+        let (building, number) = to_key(new);
+        let old = by_number
+            .get(&number)?
+            .iter()
+            .filter(|(name, _)| **name == building || name.is_empty() || building.is_empty())
+            .flat_map(|(_, units)| units)
+            .find(|old| may_be_same_unit(new, old))?;
+        Some((&new.address, &old.address))
+    }))
+}
+
+/// Compares a file's unit with a kept one whose building differs at most in its phase, or in that
+/// one of them has none.
+fn may_be_same_unit(new: &Unit, old: &Unit) -> bool {
+    let buildings = [&new.address.building, &old.address.building];
+    if new.address.building == old.address.building {
+        return listed::may_be_same_door(&new.address, &old.address);
+    }
+
+    if buildings.iter().any(|name| name.is_empty()) {
+        // Parking space 101 is not flat 101. A row that states no use is read as a home.
+        let may_omit_use =
+            new.address.building.is_empty() && new.content.purpose == UnitUse::Residential;
+        return listed::may_omit_building(&new.address, &old.address)
+            && (new.content.purpose == old.content.purpose || may_omit_use);
     }
 
     // A file may well add a phase whose flats are numbered like those of the first one.
-    let is_similar = |new: &Unit, old: &Unit| {
-        let buildings = [&new.address.building, &old.address.building];
-        let lacks_zone = || buildings.iter().any(|name| address::part_of(name).is_none());
-
-        listed::may_be_same_door(&new.address, &old.address)
-            && (new.address.building == old.address.building
-                || (share_an_owner(new, old) && lacks_zone()))
-    };
-
-    refuse_similar(added.filter_map(|new| {
-        let old = by_number.get(&to_key(new))?.iter().find(|old| is_similar(new, old))?;
-        Some((&new.address, &old.address))
-    }))
+    listed::may_be_same_door(&new.address, &old.address)
+        && share_an_owner(new, old)
+        && buildings.iter().any(|name| address::part_of(name).is_none())
 }
 
 fn share_an_owner(one: &Unit, other: &Unit) -> bool {
