@@ -161,9 +161,27 @@ fn an_unlikely_area_is_refused_with_its_unit(server: &Server) {
         assert_eq!(list_errors(&estate.correct("2/1/150", &change)), list_errors(&refused));
     }
 
-    estate.put("2/1/150", &json!({ "use": "shop", "area_centi_m2": 714_000 })).ok(200);
+    estate.put("2/1/150", &json!({ "use": "shop", "area_centi_m2": 128_640 })).ok(200);
     let villa = merge(owned_by("童新民"), &json!({ "area_centi_m2": 89_560 }));
     estate.put("1号别墅/-/整栋", &villa).ok(201);
+}
+
+fn a_very_large_shop_must_be_confirmed(server: &Server) {
+    let estate = Estate::new(server, ROLL);
+    let shop = |area: u64| merge(owned_by("童新民"), &json!({ "area_centi_m2": area }));
+    estate.put("商业/-/2", &shop(11_091)).ok(201);
+
+    let large = shop(1_109_100);
+    assert_eq!(list_errors(&estate.put("商业/-/2", &large)), ["/area_centi_m2 area_implausible"]);
+
+    let file = format!("{ROLL}商业,,2,11091.00,童新民,{},,\n", number(9));
+    let import = estate.chair.upload_roll(&estate.community, file.as_bytes());
+    let waiting = estate.chair.get(&format!("{import}/rows?state=waiting")).ok(200);
+    assert_eq!(waiting["items"][0]["reasons"][0]["code"], "area_implausible", "{waiting}");
+
+    let confirmed = json!({ "area_centi_m2": 1_109_100, "confirm": ["area_implausible"] });
+    estate.correct("商业/-/2", &confirmed).ok(200);
+    estate.put("商业/-/2", &large).ok(200);
 }
 
 fn a_new_flat_gets_the_use_that_its_address_shows(server: &Server) {
@@ -453,6 +471,7 @@ stories!(
     a_name_that_an_import_would_hold_is_refused,
     either_half_of_a_name_is_the_same_owner,
     an_unlikely_area_is_refused_with_its_unit,
+    a_very_large_shop_must_be_confirmed,
     a_new_flat_gets_the_use_that_its_address_shows,
     an_owners_flats_do_not_overwrite_each_others_phones,
     each_error_about_owners_names_its_cause,

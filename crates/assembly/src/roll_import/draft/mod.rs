@@ -313,7 +313,8 @@ fn total_area(cells: &Cells<'_>, text: &str) -> Area {
 const fn plausible_areas(purpose: UnitUse) -> std::ops::RangeInclusive<u64> {
     match purpose {
         UnitUse::Residential => 1_000..=100_000,
-        UnitUse::Shop => 200..=10_000_000,
+        // Above this, it is more often an ordinary shop in the wrong unit than a supermarket.
+        UnitUse::Shop => 200..=200_000,
         UnitUse::Parking => 300..=20_000,
         UnitUse::Storage => 50..=100_000,
     }
