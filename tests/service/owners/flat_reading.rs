@@ -108,6 +108,7 @@ fn a_name_that_an_import_would_hold_is_refused(server: &Server) {
         ("3/1/201", "王师傅", "owner_placeholder"),
         ("3/1/201", "叶建国之子", "owner_placeholder"),
         ("3/1/201", "租户", "owner_placeholder"),
+        ("3/1/201", "王秀兰😀", "owner_placeholder"),
         ("3/1/201", "张建军 李淑芬", "two_owners_unclear"),
         ("3/1/201", "王秀兰（已故）", "owner_deceased"),
         ("3/1/201", "/", "owner_missing"),
@@ -118,8 +119,15 @@ fn a_name_that_an_import_would_hold_is_refused(server: &Server) {
         assert_eq!(list_errors(&estate.correct(address, &owned_by(name))), expected, "{name}");
     }
 
-    for name in ["欧阳娜娜", "买买提·艾力", "Anna Berg", "长春示范商贸有限公司", "空置"]
-    {
+    for name in [
+        "欧阳娜娜",
+        "王𠮷兰",
+        "王\u{e123}兰",
+        "买买提·艾力",
+        "Anna Berg",
+        "长春示范商贸有限公司",
+        "空置",
+    ] {
         estate.put("3/1/201", &owned_by(name)).ok(200);
         assert_eq!(estate.owners("3/1/201")[0]["name"], name);
     }

@@ -244,6 +244,20 @@ pub(in crate::roll_import) const fn is_han(character: char) -> bool {
     )
 }
 
+/// Whether this is a pictograph, or a mark that turns the character before it into one. The other
+/// variation selectors and the private-use characters are not, because rare names need them.
+const fn is_emoji(character: char) -> bool {
+    matches!(
+        character,
+        '\u{20e3}'
+            | '\u{2300}'..='\u{23ff}'
+            | '\u{2600}'..='\u{27bf}'
+            | '\u{2b00}'..='\u{2bff}'
+            | '\u{fe0f}'
+            | '\u{1f000}'..='\u{1faff}'
+    )
+}
+
 /// Whether the text contains any of the words. Each name is tested against about a hundred, so
 /// their last byte serves as a fast filter.
 fn has_word(text: &str, words: &[&str]) -> bool {
@@ -347,7 +361,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
     {
         return Owners::Placeholder { developer: true };
     }
-    if is_placeholder(&bare) || bare.contains(BROKEN) {
+    if is_placeholder(&bare) || bare.contains(BROKEN) || bare.contains(is_emoji) {
         return Owners::Placeholder { developer: false };
     }
 
@@ -593,6 +607,18 @@ mod tests {
             ("空小明", "空小明"),
         ] {
             assert_eq!(owners(text), named(&[name]), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_name_may_have_rare_characters_but_no_emoji() {
+        for text in ["王😀", "王秀兰❤", "⭐王秀兰", "王秀兰㊗\u{fe0f}", "张三、李四🏠", "Anna 🇨🇳"]
+        {
+            assert_eq!(owners(text), Owners::Placeholder { developer: false }, "{text}");
+        }
+        for name in ["王𠮷兰", "王\u{e123}兰", "王\u{f0001}", "葛\u{e0100}洲", "买买提·艾力"]
+        {
+            assert_eq!(owners(name), named(&[name]), "{name}");
         }
     }
 
