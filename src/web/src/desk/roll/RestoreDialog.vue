@@ -36,8 +36,10 @@ const TEXTS = {
   reason: bilingual('为什么', 'Reason'),
   noChanges: bilingual('没有哪一户会变。', 'No flat will change.'),
 };
-const describeChanges = (flats: number) => bilingual(`有 ${count(flats)} 户会变。`, `Flats that will change: ${count(flats)}.`);
-const describeUnlisted = (flats: number) => bilingual(`还有 ${count(flats)} 户没有列出。`, `Flats not listed here: ${count(flats)}.`);
+const describeChanges = (flats: number) =>
+  bilingual(`有 ${count(flats)} 户会变。`, `Flats that will change: ${count(flats)}.`);
+const describeUnlisted = (flats: number) =>
+  bilingual(`还有 ${count(flats)} 户没有列出。`, `Flats not listed here: ${count(flats)}.`);
 
 const preview = useQuery(() =>
   read(
