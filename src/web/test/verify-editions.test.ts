@@ -9,6 +9,8 @@ import { warningsOf } from '../src/audit/record/warnings.ts';
 import { fromHex, hex, utf8 } from '../src/crypto/bytes.ts';
 import { base64Digest } from '../src/crypto/hash.ts';
 import { leafHash } from '../src/crypto/log/merkle.ts';
+import { sortChecks } from '../src/verify/checks.ts';
+import { explainSecondTally } from '../src/verify/remarks.ts';
 import { describePoll } from '../src/verify/sheet/poll.ts';
 import type { Sheet } from '../src/verify/sheet/sheet.ts';
 import { applyLater } from '../src/verify/work/auditor.ts';
@@ -32,12 +34,12 @@ async function audit(name: string): Promise<RecordReport> {
   return report;
 }
 
-async function print(name: string, areas?: 'exact'): Promise<Sheet> {
+async function openRecord(name: string) {
   const audited = await audit(name);
   const report = { ...audited, madeBy: audited.opening?.credentials.madeBy };
   const conclusion = recordConclusion(audited);
   const digests = { file: undefined, roll: undefined, result: undefined };
-  const opened = {
+  return {
     kind: 'record',
     name,
     report,
@@ -46,11 +48,41 @@ async function print(name: string, areas?: 'exact'): Promise<Sheet> {
     machine: {},
     digests,
   } as const;
-  return describePoll(opened, [], false, conclusion, areas);
+}
+
+async function print(name: string, areas?: 'exact'): Promise<Sheet> {
+  const opened = await openRecord(name);
+  return describePoll(opened, [], false, opened.conclusion, areas);
 }
 
 const toText = (value: unknown): string =>
   JSON.stringify(value, (_, field: unknown) => (typeof field === 'bigint' ? String(field) : field));
+
+describe('the page', () => {
+  it('claims checks of the area only for the full record', async () => {
+    const describeChecks = async (name: string): Promise<string> =>
+      toText(
+        sortChecks(await openRecord(name), false).others.flatMap(({ checks, words }) =>
+          checks.map(({ check }) => words[check]),
+        ),
+      );
+    const [fromPublic, fromFull] = [await describeChecks('proposal-public'), await describeChecks('proposal-full')];
+
+    for (const claim of ['Both archives', '两份', '两个合计', 'by both people and area', 'recomputed under the law']) {
+      expect(fromFull).toContain(claim);
+      expect(fromPublic).not.toContain(claim);
+    }
+  });
+
+  it('has the same note on the second tally for both editions', async () => {
+    const findNote = async (name: string) => explainSecondTally((await openRecord(name)).report);
+    const fromFull = await findNote('choice-full');
+
+    expect(fromFull?.en).toContain('did not vote');
+    expect(await findNote('choice-public')).toEqual(fromFull);
+    expect(await findNote('proposal-public')).toBeUndefined();
+  });
+});
 
 describe('the printed report', () => {
   it.each(EDITIONS)('is confident about an honest %s record, and names its edition', async (edition) => {
@@ -74,7 +106,7 @@ describe('the printed report', () => {
     }
   });
 
-  it.each(['proposal', 'election', 'choice', 'blank', 'contested', 'recounted', 'struck'])(
+  it.each(['proposal', 'election', 'choice', 'blank', 'contested', 'recounted', 'annulled', 'struck'])(
     'has the same figures and remarks for both editions of %s',
     async (name) => {
       const [fromPublic, fromFull] = [await print(`${name}-public`), await print(`${name}-full`)];
@@ -97,6 +129,11 @@ describe('the printed report', () => {
     expect(exact.result?.figures[1]?.part).toEqual(favour);
     expect(exact.restriction?.zh).toContain('不得张贴');
     expect(toText(exact.warnings)).toContain('㎡');
+  });
+
+  it('refers owners to a trustee only if the poll has any', async () => {
+    expect(toText((await print('proposal-public')).notes)).toContain('请街道或钥匙保管人核对');
+    expect(toText((await print('paper-only-public')).notes)).toContain('请街道核对');
   });
 
   it('hides nothing if the ballots are signed', async () => {
