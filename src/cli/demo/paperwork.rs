@@ -18,7 +18,18 @@ pub(super) fn approve_registrations(stage: &Stage<'_>) -> Result<(), CommandErro
         let path = format!("{claims}/{}", text(claim, "id"));
         let (details, etag) = chair.look(&path)?;
         let approval = to_approval(stage, &details);
-        chair.send("POST", &format!("{path}/confirm"), &etag, &approval)?;
+        match chair.send("POST", &format!("{path}/confirm"), &etag, &approval) {
+            // Staff would not guess which flat is meant either.
+            Err(error) if error.code == "flat_similar" => {
+                let answer = stage.write([
+                    "看不出是哪一套房。请写全楼栋、单元和房号。",
+                    "We cannot tell which flat this is. Give its building, stairwell and room.",
+                ]);
+                let rejection = json!({ "reason": "unit_unknown", "answer": answer });
+                chair.send("POST", &format!("{path}/reject"), &etag, &rejection)?
+            }
+            approved => approved?,
+        };
     }
 
     Ok(())

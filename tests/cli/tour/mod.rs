@@ -109,6 +109,16 @@ fn a_visitor_who_skips_registering_and_sends_forms_without_a_code_is_elected() {
 }
 
 #[test]
+fn the_tour_goes_on_if_a_visitor_registers_a_room_without_its_building() {
+    let tour = begin_with(MESSY_ROLL);
+    let visitor = tour.visitor();
+    tour.register(&json!({ "unit": { "room": "101" }, "name": "Hana Sato" }));
+
+    tour.advance_to("nominate");
+    assert_eq!(tour.visitor()["name"], visitor["name"]);
+}
+
+#[test]
 fn a_visitor_who_registers_a_new_flat_and_replaces_her_slip_can_vote() {
     let tour = begin_with(SMALLEST_ROLL.as_bytes());
     let claim =
