@@ -6,8 +6,13 @@ use yepiao_election::language::Language;
 use yepiao_election::record::{Edition, RecordCheck, RecordReport, RecordStage};
 
 /// A check's display name.
-pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static str {
+pub(crate) const fn record_check(
+    check: RecordCheck,
+    edition: Edition,
+    lang: Language,
+) -> &'static str {
     match check {
+        RecordCheck::Pair if matches!(edition, Edition::Public) => lang.pick("选票档案", "Archive"),
         RecordCheck::Container => lang.pick("压缩包", "Zip"),
         RecordCheck::Files => lang.pick("文件齐全", "Files"),
         RecordCheck::Manifest => lang.pick("文件清单", "Manifest"),
@@ -45,6 +50,8 @@ pub(crate) const fn record_meaning(
         RecordCheck::Turnout if is_public => {
             lang.pick("人数算得对，面积都在名册上", "people are correct; areas are on the roll")
         }
+        RecordCheck::Closing if is_public => lang
+            .pick("保管人签字解密的正是这个人数合计", "the trustees signed this total by people"),
         RecordCheck::Outcome if is_public => {
             lang.pick("人数重新算过，与面积的结论不矛盾", "people recounted; they fit the verdict")
         }

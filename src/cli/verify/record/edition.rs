@@ -5,6 +5,7 @@ use yepiao_election::package::Secrecy;
 use yepiao_election::record::{AuditedRecord, Edition, RecordFormat};
 
 use super::Checked;
+use super::remarks::is_paper_only;
 
 /// What a public record shows about an item whose head counts leave the outcome open.
 pub(super) const ATTESTED: Text = [
@@ -38,6 +39,12 @@ pub(super) fn name(record: &AuditedRecord, lang: Language) -> Option<&'static st
 pub(super) fn describe_secrecy(checked: &Checked, lang: Language) -> Option<&'static str> {
     let record = &checked.record;
     let text = match (record.report.format, record.report.edition, checked.figures) {
+        // Such a poll has no trustees.
+        (_, Edition::Public, _) if is_paper_only(&record.report) => [
+            "为防止推算出各户的选择，不公布各选项的精确面积，只列按人数推算的范围。有疑问的，可以请街道核对。",
+            "Exact areas are not published, because they could reveal a household's choice. The \
+             ranges follow from the head counts. The subdistrict office can check the areas for you.",
+        ],
         (_, Edition::Public, _) => [
             "为防止推算出各户的选择，不公布各选项的精确面积，只列按人数推算的范围。有疑问的，可以请街道或钥匙保管人核对。",
             "Exact areas are not published, because they could reveal a household's choice. The \

@@ -125,7 +125,8 @@ impl RecordPage<'_> {
                 requirement_prefix(result.status, lang),
                 record_meaning(result.check, self.report.edition, lang)
             );
-            text.push_str(&check(lang, result.status, record_check(result.check, lang), &meaning));
+            let name = record_check(result.check, self.report.edition, lang);
+            text.push_str(&check(lang, result.status, name, &meaning));
             text.push_str(&self.render_findings(result));
         }
         for (side, archive) in

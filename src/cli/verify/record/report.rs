@@ -289,9 +289,11 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
         let are_archives_wrong =
             checks.contains(&RecordCheck::Pair) && !report.archives.iter().all(Report::is_valid);
         findings.push(match find(Status::Failed).or_else(|| find(Status::Impossible)) {
-            Some(result) => {
-                Finding { status: result.status, name, text: describe_failure(result, lang) }
-            }
+            Some(result) => Finding {
+                status: result.status,
+                name,
+                text: describe_failure(result, report.edition, lang),
+            },
             None if are_archives_wrong => Finding::new(
                 Status::Failed,
                 name,
@@ -313,11 +315,11 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
     findings
 }
 
-fn describe_failure(result: &RecordCheckResult, lang: Language) -> String {
+fn describe_failure(result: &RecordCheckResult, edition: Edition, lang: Language) -> String {
     let fault =
         result.findings.first().map(|finding| printable(&finding.fault.say(lang), MAX_FAULT_LEN));
     let fault = fault.as_deref().unwrap_or(lang.pick("无法检查", "could not be checked"));
-    format!("{}{}{fault}", record_check(result.check, lang), lang.pick("：", ": "))
+    format!("{}{}{fault}", record_check(result.check, edition, lang), lang.pick("：", ": "))
 }
 
 fn describe_period(report: &RecordReport, lang: Language) -> Option<String> {

@@ -107,6 +107,7 @@ fn a_report_names_its_edition_and_claims_no_more_than_it_checked() {
     for text in [&text, &html] {
         assert!(has(text, "public record") && has(text, ATTESTED), "{text}");
         assert!(!has(text, "recount agrees") && !has(text, "the result matches"), "{text}");
+        assert!(!has(text, "Both archives"), "{text}");
     }
     assert!(has(
         &html,
