@@ -128,7 +128,7 @@ fuzz_target!(|case: Case| {
         return;
     };
 
-    assert!(preview.roll.is_ok(), "what is in is no roll: {:?}", preview.roll.err());
+    assert_eq!(preview.build_roll().err(), None, "what is in is no roll");
     let taken: BTreeSet<_> = preview.taken.iter().map(|taken| taken.at).collect();
     assert!(preview.waiting.iter().all(|wait| !taken.contains(&wait.at)), "a row is in and waits");
     assert!(preview.held.iter().all(|at| !taken.contains(at)), "a row is in and held");

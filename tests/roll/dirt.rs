@@ -415,7 +415,7 @@ fn infers_a_single_missing_heading_from_content() {
     ];
     rows.push(sold.map(str::to_owned).to_vec());
 
-    let whole = roll(&preview_file(csv(headings, &rows).as_bytes()).unwrap()).clone();
+    let whole = roll(&preview_file(csv(headings, &rows).as_bytes()).unwrap());
     assert_eq!(whole.total().people, 2);
 
     for missing in headings.split(',') {

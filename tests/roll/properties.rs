@@ -198,7 +198,7 @@ proptest! {
 
         for bytes in [csv(HEADINGS, &rows).into_bytes(), xlsx(&lines(&rows))] {
             let preview = preview_file(&bytes).unwrap();
-            prop_assert!(preview.roll.is_ok(), "{:?}", preview.roll.err());
+            prop_assert_eq!(preview.build_roll().err(), None);
             // No row is both accepted and under review.
             let lines_in: std::collections::BTreeSet<u32> = preview.taken.iter().map(|taken| taken.at.line).collect();
             for wait in &preview.waiting {

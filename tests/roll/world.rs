@@ -149,8 +149,8 @@ pub(crate) fn preview_rows(rows: &[Vec<String>]) -> Preview {
     preview_file(csv(HEADINGS, rows).as_bytes()).unwrap()
 }
 
-pub(crate) fn roll(preview: &Preview) -> &Roll {
-    preview.roll.as_ref().unwrap()
+pub(crate) fn roll(preview: &Preview) -> Roll {
+    preview.build_roll().unwrap()
 }
 
 pub(crate) fn waiting(preview: &Preview) -> Vec<(u32, RowCode)> {

@@ -158,7 +158,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     };
 
     // This should not fail, because the preview already excludes invalid rows.
-    let roll = match &preview.roll {
+    let roll = match preview.build_roll() {
         Ok(roll) => roll,
         Err(faults) => {
             let fault = faults.first().map(ToString::to_string).unwrap_or_default();
@@ -168,9 +168,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
     print(
         &if as_json {
-            json::report(&preview, roll)
+            json::report(&preview, &roll)
         } else {
-            human::report(path, &preview, roll, lang)
+            human::report(path, &preview, &roll, lang)
         },
         lang,
     )?;

@@ -74,11 +74,10 @@ pub struct Preview {
     pub assumed: Vec<Field>,
     /// The file's only phase or zone, if it was not added to the buildings' names.
     pub omitted_zone: Option<String>,
-    /// The roll built from the accepted rows.
-    pub roll: Result<Roll, Vec<RollFault>>,
     /// The positions in [`Self::taken`] of the owners whose death a reviewer has confirmed.
     pub deceased: BTreeSet<usize>,
     pub(super) open_rows: BTreeMap<RowPosition, OpenRow>,
+    counting: Counting,
 }
 
 /// Parses a workbook as a roll. `today` is the local date, used to identify minors. `estate` has
@@ -171,12 +170,10 @@ pub fn preview(
     corrected.sort();
     rows.sort_by_key(|row| row.at);
 
-    let holders: Vec<&HolderRow> = taken.iter().map(|taken| &taken.row).collect();
     let assumed = [Field::Use, Field::AreaBasis]
         .into_iter()
         .filter(|field| !layouts.iter().any(|layout| layout.has(*field)));
     let assumed = assumed.collect();
-    let roll = Roll::build_borrowed(&holders, counting);
     let held = held.into_iter().collect();
     Ok(Preview {
         layouts,
@@ -190,13 +187,19 @@ pub fn preview(
         unused,
         assumed,
         omitted_zone,
-        roll,
         deceased,
         open_rows,
+        counting,
     })
 }
 
 impl Preview {
+    /// Builds the roll from the accepted rows. It is as large as the preview, so it is not kept.
+    pub fn build_roll(&self) -> Result<Roll, Vec<RollFault>> {
+        let holders: Vec<&HolderRow> = self.taken.iter().map(|taken| &taken.row).collect();
+        Roll::build_borrowed(&holders, self.counting)
+    }
+
     /// Notes on assumptions and skipped content, with warnings first.
     pub fn notes(&self) -> Vec<&Note> {
         let mut seen = BTreeSet::new();

@@ -70,7 +70,7 @@ pub(super) fn read(file: &[u8]) -> Result<Upload, Text<String>> {
     if households < MIN_OWNERS {
         return Err(explain_too_few(households, left_out.first()));
     }
-    if preview.roll.is_err() {
+    if preview.build_roll().is_err() {
         return Err(Refusal::RollContradicts.describe().text);
     }
 

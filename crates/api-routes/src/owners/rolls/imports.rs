@@ -159,7 +159,7 @@ impl ImportPreview {
 
         // An error is not expected here, because the preview accepts only rows that are valid in a
         // roll.
-        let roll = preview.roll.map_err(|_| Refusal::RollContradicts)?;
+        let roll = preview.build_roll().map_err(|_| Refusal::RollContradicts)?;
         let mut units = BTreeMap::new();
         for unit in roll.units() {
             let count: &mut usize = units.entry(unit.purpose.as_str()).or_default();
