@@ -85,7 +85,7 @@ impl Chinese for RecordFault {
             Self::Certificate(fault) => fault.zh(),
             Self::OtherFormat(index) => format!("第 {index} 条：这种格式的档案里不能有这样的记录"),
             Self::PackageVersion => "这种格式的档案里不能有第 3 版的公告内容".to_owned(),
-            Self::NoFacts => "计票单之前没有写入情况说明".to_owned(),
+            Self::NoFacts => "计票单之前应当正好有一条情况说明".to_owned(),
             Self::OtherTurnout(index) => format!("与公开记录第 {index} 条里的校验码不符"),
             Self::PaperOnly(index) => format!("第 {index} 条：只用纸质选票的表决里有电子选票"),
             Self::Documents => "各行应按顺序排列，不能重复".to_owned(),

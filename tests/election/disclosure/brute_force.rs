@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_election::disclosure::{Doubt, Facts, Incident, IncidentKind};
+use yepiao_election::disclosure::{Disclosure, Doubt, Facts, Incident, IncidentKind};
 
 use super::poll::{Kind, Outcome, Poll, Vote, Voter};
 use crate::disclosure_samples::short_notice;
@@ -60,4 +60,25 @@ fn brute_force_never_changes_an_outcome_that_is_called_certain() {
         let (certain, all) = (called_certain[&kind], unchangeable[&kind]);
         assert!(all >= 200 && certain * 3 >= all * 2, "{called_certain:?} of {unchangeable:?}");
     }
+}
+
+#[test]
+fn head_counts_show_only_effects_that_the_exact_figures_have() {
+    let list_effects = |disclosure: &Disclosure| {
+        let item = disclosure.items[0];
+        [item.could_change, item.contested, item.non_voters_could_change]
+    };
+
+    let mut shown: BTreeMap<Kind, usize> = BTreeMap::new();
+    for seed in 0..POLLS {
+        let poll = Poll::random(seed);
+        let facts = Facts { periods: vec![short_notice()], ..poll.facts() };
+        let mut exact = poll.disclose_with(facts, &[]);
+        assert_eq!(list_effects(&poll.to_public(&exact)), list_effects(&exact), "seed {seed}");
+
+        exact.items[0].could_change = false;
+        *shown.entry(poll.kind).or_default() +=
+            usize::from(poll.to_public(&exact).items[0].could_change);
+    }
+    assert!(shown.values().all(|count| *count >= 100), "{shown:?}");
 }

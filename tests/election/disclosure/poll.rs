@@ -11,7 +11,7 @@ use yepiao::election::outcome::{
     Choice, ChoiceReading, Committee, CommitteeReading, CommitteeVerdict, CommitteeVotes, Majority,
     Matter, MatterReading, MatterVerdict, MatterVotes, Readings, Tie, Turnout,
 };
-use yepiao::election::rules::{BlankBallots, Ranking, RuleSet};
+use yepiao::election::rules::{BlankBallots, Ranking, RuleSet, Rules};
 use yepiao::election::strike::{Strike, StrikeCause};
 use yepiao::election::weight::Weight;
 use yepiao_election::disclosure::{Disclosure, Doubt, Facts};
@@ -269,6 +269,16 @@ impl Poll {
     }
 
     pub(super) fn disclose_with(&self, facts: Facts, rulings: &[Ruling]) -> Disclosure {
+        let (rules, strikes) = self.list_rules_and_strikes();
+        Disclosure::of(&self.decision(), &rules, &strikes, facts, rulings)
+    }
+
+    pub(super) fn to_public(&self, exact: &Disclosure) -> Disclosure {
+        let (rules, strikes) = self.list_rules_and_strikes();
+        exact.in_head_counts(&self.decision(), &rules, &strikes, &[]).unwrap()
+    }
+
+    fn list_rules_and_strikes(&self) -> (Rules, Vec<Strike>) {
         let mut rules = RULES.rules().clone();
         rules.ranking.value = self.committee.ranking;
 
@@ -276,8 +286,7 @@ impl Poll {
             let name = NAMES[candidate];
             Strike::new("", (0, candidate), name, (StrikeCause::Withdrew, None), name.into())
         };
-        let strikes: Vec<Strike> = self.struck.iter().map(strike).collect();
-        Disclosure::of(&self.decision(), &rules, &strikes, facts, rulings)
+        (rules, self.struck.iter().map(strike).collect())
     }
 }
 

@@ -5,7 +5,8 @@ use serde::Serialize;
 use super::Subject;
 use crate::certificate::DecisionItem;
 use crate::outcome::{
-    Disputed, Majority, Readings, Uncertainty, compare_ranks, least_participation, participates,
+    CommitteeVerdict, Disputed, Majority, MatterVerdict, Readings, Uncertainty, compare_ranks,
+    least_participation, participates,
 };
 use crate::rules::Ranking;
 use crate::weight::Weight;
@@ -64,16 +65,21 @@ impl<'a> Item<'a> {
         self.result.options().get(option).map(|option| option.both).unwrap_or_default()
     }
 
-    /// `omitted` owners raise the quorum whether or not they would have voted.
-    pub(super) fn could_change(&self, disputed: Disputed, omitted: Weight) -> bool {
+    /// `omitted` owners raise the quorum whether or not they would have voted. Returns `None` if
+    /// that alone loses it.
+    fn bound(&self, disputed: Disputed, omitted: Weight) -> Option<Uncertainty> {
         let listed = self.result.turnout().both.total;
         let total = listed.saturating_plus(omitted);
         if participates(self.took_part, listed) && !participates(self.took_part, total) {
-            return true;
+            return None;
         }
 
         let added = disputed.added.saturating_plus(omitted);
-        let uncertainty = Uncertainty::new(self.took_part, total, Disputed { added, ..disputed });
+        Some(Uncertainty::new(self.took_part, total, Disputed { added, ..disputed }))
+    }
+
+    pub(super) fn could_change(&self, disputed: Disputed, omitted: Weight) -> bool {
+        let Some(uncertainty) = self.bound(disputed, omitted) else { return true };
 
         match self.result {
             DecisionItem::Matter(matter) => {
@@ -90,6 +96,53 @@ impl<'a> Item<'a> {
                 let places = election.seats.saturating_add(election.alternate_places);
                 let reading = &election.readings.by_rule;
                 uncertainty.could_change_committee(self.ranking, places, &self.contenders, reading)
+            }
+        }
+    }
+
+    /// Whether the head counts alone show that the quorum or a win could be lost, which implies
+    /// [`Self::could_change`] whatever the areas are. Every voter must have an area of 1.
+    pub(super) fn could_lose_by_people(&self, disputed: Disputed, omitted: Weight) -> bool {
+        if !self.has_quorum() {
+            return false;
+        }
+        let Some(uncertainty) = self.bound(disputed, omitted) else { return true };
+        if let Some(answer) = uncertainty.answer_from_quorum() {
+            return answer;
+        }
+
+        let (verdict, winner) = match self.result {
+            DecisionItem::Matter(matter) => (matter.readings.by_rule.verdict, Some(0)),
+            DecisionItem::Choice(choice) => {
+                (choice.readings.by_rule.verdict, choice.readings.by_rule.winner)
+            }
+            DecisionItem::Committee(election) => {
+                let reading = &election.readings.by_rule;
+                return uncertainty.could_unseat(self.ranking, &self.contenders, reading);
+            }
+        };
+        match (verdict, winner) {
+            (MatterVerdict::Carried, Some(winner)) => {
+                uncertainty.could_cross(self.majority, self.votes_for(winner))
+            }
+            (MatterVerdict::Rejected, _) => {
+                uncertainty.could_cross(Majority::Ordinary, self.votes_for(self.contenders.len()))
+            }
+            _ => false,
+        }
+    }
+
+    /// This follows the stated verdict, because head counts cannot show a lack of area.
+    fn has_quorum(&self) -> bool {
+        match self.result {
+            DecisionItem::Matter(matter) => {
+                matter.readings.by_rule.verdict != MatterVerdict::TooFewTookPart
+            }
+            DecisionItem::Choice(choice) => {
+                choice.readings.by_rule.verdict != MatterVerdict::TooFewTookPart
+            }
+            DecisionItem::Committee(election) => {
+                election.readings.by_rule.verdict != CommitteeVerdict::TooFewTookPart
             }
         }
     }

@@ -209,7 +209,8 @@ impl Attested {
         Ok(Self { facts: exact.facts.with_unit_areas()?, effects })
     }
 
-    /// Head counts cannot show that an outcome is safe from anything that the service left out.
+    /// Adds the service's effects to those that the head counts prove. Head counts cannot show that
+    /// an outcome is safe from anything that the service left out.
     fn apply(&self, items: &mut [ItemDisclosure], facts: &Facts, decision: &Decision) {
         let Participation { entitled, took_part, .. } = decision.participation;
         let weigh = |facts: &Facts| (Sums::all(facts, entitled), facts.weigh_omitted().all);
@@ -220,9 +221,9 @@ impl Attested {
 
         for ((item, effect), result) in items.iter_mut().zip(&self.effects).zip(&decision.items) {
             item.margin.rival = item.margin.rival.map(|rival| find_next(result).unwrap_or(rival));
-            item.could_change = effect.could_change || has_more_doubts;
-            item.contested = effect.contested;
-            item.non_voters_could_change =
+            item.could_change |= effect.could_change || has_more_doubts;
+            item.contested |= effect.contested;
+            item.non_voters_could_change |=
                 effect.non_voters_could_change || are_non_voters_unweighed;
         }
     }
@@ -247,12 +248,17 @@ fn weigh_items(subject: &Subject<'_>, facts: &Facts) -> Vec<ItemDisclosure> {
 
     let weigh_item = |(position, result)| {
         let item = Item::new(subject, position, result);
+        let could_change = |sums: Sums, omitted: Weight| match subject.attested {
+            None => item.could_change(sums.to_disputed(non_voters), omitted),
+            Some(_) => item.could_lose_by_people(sums.to_disputed(non_voters), omitted),
+        };
+
         ItemDisclosure {
-            could_change: item.could_change(all.to_disputed(non_voters), omitted.all),
-            contested: item.could_change(blocking.to_disputed(non_voters), omitted.upheld),
+            could_change: could_change(all, omitted.all),
+            contested: could_change(blocking, omitted.upheld),
             non_voters_could_change: may_have_lowered_turnout(facts)
                 && non_voters != Weight::ZERO
-                && item.could_change(with_non_voters.to_disputed(non_voters), omitted.all),
+                && could_change(with_non_voters, omitted.all),
             depends_on_invalid: item.depends_on_invalid(),
             annulled: annulled.contains(&position),
             margin: item.margin(),

@@ -97,8 +97,35 @@ impl Uncertainty {
         })
     }
 
+    /// Whether the head counts alone show that a member or alternate could lose their place. Every
+    /// voter must have an area of 1.
+    pub(crate) fn could_unseat(
+        self,
+        ranking: Ranking,
+        candidates: &[(usize, Weight)],
+        reading: &CommitteeReading,
+    ) -> bool {
+        let last_member =
+            candidates.iter().find(|(position, _)| Some(position) == reading.elected.last());
+        // Without an area, a rival needs strictly more people.
+        let could_overtake = |votes: Weight| {
+            let votes = Weight { area: 0, ..votes };
+            ranking == Ranking::PeopleThenArea
+                && last_member.is_some_and(|(_, ahead)| self.could_reach(ranking, votes, *ahead))
+        };
+
+        !reading.ties.is_empty()
+            || candidates.iter().any(|(position, votes)| {
+                let is_member = reading.elected.contains(position);
+                let is_placed = is_member || reading.alternates.contains(position);
+                let qualifies = reading.approvals.get(*position).is_some_and(|one| one.carried);
+                (is_placed && self.could_cross(Majority::Ordinary, *votes))
+                    || (!is_member && qualifies && could_overtake(*votes))
+            })
+    }
+
     /// Returns the answer if it does not depend on the votes.
-    fn answer_from_quorum(self) -> Option<bool> {
+    pub(crate) fn answer_from_quorum(self) -> Option<bool> {
         let Self { took_part, total, disputed } = self;
         if disputed == Disputed::default() {
             Some(false)
@@ -139,7 +166,7 @@ impl Uncertainty {
     }
 
     /// Whether these votes could lose the majority that they have, or gain the one that they lack.
-    fn could_cross(self, majority: Majority, votes: Weight) -> bool {
+    pub(crate) fn could_cross(self, majority: Majority, votes: Weight) -> bool {
         // Nothing is certain about impossible totals.
         let Ok(both) = measures(votes, self.took_part, self.total, self.disputed) else {
             return true;

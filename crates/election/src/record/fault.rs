@@ -211,8 +211,8 @@ pub enum RecordFault {
     /// A record of version 3 or earlier has a package that promises more than it can show.
     #[error("version: 3 is not allowed in a record of this format")]
     PackageVersion,
-    /// The trustees did not sign any facts.
-    #[error("no facts are stated before the paper tally sheet")]
+    /// The trustees did not sign one statement of the facts.
+    #[error("the facts must be stated exactly once before the paper tally sheet")]
     NoFacts,
     /// A `facts` entry has the digest of another turnout.
     #[error("does not match the digest in entry {0} of the log")]

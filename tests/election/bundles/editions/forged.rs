@@ -4,14 +4,18 @@
 use std::io::Cursor;
 
 use serde_json::{Value, json};
+use yepiao::crypto::hash::Digest;
 use yepiao::election::certificate::DecisionItem;
 use yepiao::election::certificate::public::AreaCheck;
 use yepiao::election::channels::line;
 use yepiao::election::channels::public_turnout::PublicTurnout;
+use yepiao::election::log::leaf::Entry;
 use yepiao::election::outcome::MatterVerdict;
-use yepiao::election::record::{Record, RecordComparison, compare, files};
+use yepiao::election::record::{Publisher, Record, RecordComparison, compare, files};
 use yepiao::election::weight::Weight;
-use yepiao_election::disclosure::{Doubt, EarlyEnd, Facts, Level};
+use yepiao_election::disclosure::{
+    Doubt, EarlyEnd, Facts, Incident, IncidentKind, Level, PlaceWarning,
+};
 
 use super::draft::{
     Draft, audit_editions, audit_vector, count_turnout, landslide, paper_only, proposal,
@@ -190,6 +194,67 @@ fn a_public_document_must_match_its_exact_one() {
         payload["items"][0]["contested"] = json!(false);
     });
     assert_fails("effect-denied", &effect, [&["certificate"], &[]]);
+}
+
+#[test]
+fn a_supplement_cannot_deny_an_effect_that_the_head_counts_show() {
+    let proposal = proposal();
+    let election = World::with(Setup { package: election, agenda: version_3, ..Setup::default() });
+    let cases = [
+        ("proposal", Scenario::honest(&proposal)),
+        ("election", Scenario::honest(&election).with_choices(ELECTION_CHOICES)),
+    ];
+
+    for (case, scenario) in cases {
+        let mut doubted = Draft::new(scenario);
+        doubted.latest.add(Doubt::Challenged, Weight { people: 3, area: AREAS[..3].iter().sum() });
+        let denied = change_supplement(doubted.publish(), |payload| {
+            payload["items"][0]["could_change"] = json!(false);
+            payload["items"][0]["contested"] = json!(false);
+        });
+
+        let [_, public] = audit_editions(&format!("effect-shown-{case}"), &denied);
+        let item = public.disclosure(&[]).unwrap().items[0];
+        assert!(item.could_change && item.contested, "{case}");
+    }
+}
+
+#[test]
+fn an_earlier_entry_cannot_clear_what_the_trustees_signed() {
+    let world = proposal();
+    let mut scenario = Scenario::honest(&world);
+    let turnout = Digest::of(&count_turnout(&scenario).to_bytes().unwrap());
+    let (entry, exact) =
+        Publisher::new(&key(3), &key(4)).facts(&Facts::default(), turnout).unwrap();
+    let sheet = scenario.entries.iter().position(|(_, one)| matches!(one, Entry::Sheet { .. }));
+    scenario.entries.insert(sheet.unwrap(), (END + 1_950_000, entry));
+
+    let incidents = vec![Incident::new(IncidentKind::SealBroken)];
+    let mut draft = Draft::with_facts(scenario, Facts { incidents, ..Facts::default() });
+    draft.documents.push(exact);
+    assert_fails("facts-cleared-earlier", &draft.publish(), [&["log"]; 2]);
+}
+
+#[test]
+fn warnings_cannot_pile_up_without_limit() {
+    let world = proposal();
+    let mut scenario = Scenario::honest(&world);
+    let turnout = Digest::of(&count_turnout(&scenario).to_bytes().unwrap());
+
+    let mut documents = Vec::new();
+    for round in 0..210 {
+        let codes = 0..if round == 0 { 500 } else { 0 };
+        let warn =
+            |code: u32| PlaceWarning { code: code.to_string(), zh: "甲".into(), en: "A".into() };
+        let facts = Facts { place_warnings: codes.map(warn).collect(), ..Facts::default() };
+        let (entry, exact) = Publisher::new(&key(3), &key(4)).facts(&facts, turnout).unwrap();
+        scenario.entries.push((END + 3_100_000, entry));
+        documents.push(exact);
+    }
+
+    let mut draft = Draft::new(scenario);
+    draft.documents.extend(documents);
+    assert_fails("warnings-piled-up", &draft.publish(), [&["log"]; 2]);
 }
 
 #[test]

@@ -26,6 +26,8 @@ use crate::strike::Strike;
 
 /// Each costs a signature check on a large document.
 const MAX_FACTS_ENTRIES: usize = 10_000;
+/// Addenda and place warnings pile up from entry to entry, and merging them takes quadratic time.
+const MAX_MERGED_REMARKS: usize = 100_000;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
     /// Remembers the facts that a leaf states, and where voting closed.
@@ -71,7 +73,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         turnout: Digest,
         keys: &Keys,
     ) -> Result<(), RecordFault> {
-        if self.facts_entries.len() >= MAX_FACTS_ENTRIES {
+        if self.facts_entries.len() >= MAX_FACTS_ENTRIES || self.merged_remarks > MAX_MERGED_REMARKS
+        {
             return Err(RecordFault::OtherFormat(index));
         }
         self.facts_entries.push(index);
@@ -85,6 +88,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             facts.carry_over(&earlier, None);
             facts.include(&Facts { periods: earlier.periods, ..Facts::default() });
         }
+        let remarks = facts.addenda.len().saturating_add(facts.place_warnings.len());
+        self.merged_remarks = self.merged_remarks.saturating_add(remarks);
         self.logged_facts = Some(facts);
         Ok(())
     }

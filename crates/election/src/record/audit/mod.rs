@@ -231,6 +231,7 @@ fn run<'r, R: Read + Seek + Send>(
         withheld: BTreeMap::new(),
         documents: ExactDocuments::default(),
         facts_entries: Vec::new(),
+        merged_remarks: 0,
         turnout: None,
         public_rulings: Vec::new(),
         exact_certificate: None,
@@ -351,6 +352,8 @@ struct Work<'r, R> {
     documents: ExactDocuments,
     /// The indices of the `facts` entries.
     facts_entries: Vec<u64>,
+    /// The addenda and place warnings after each of them, added up.
+    merged_remarks: usize,
     /// The checked `turnout.json` of version 4.
     turnout: Option<PublicTurnout>,
     public_rulings: Vec<PublicRuling>,

@@ -80,7 +80,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
         if self.format == RecordFormat::TwoEditions
             && let Some(sheet) = &history.sheet
-            && self.facts_entries.first().is_none_or(|facts| *facts >= sheet.size)
+            && self.facts_entries.iter().filter(|facts| **facts < sheet.size).count() != 1
         {
             self.fail(RecordCheck::Log, LOG, RecordFault::NoFacts);
         }

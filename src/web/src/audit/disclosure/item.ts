@@ -72,20 +72,60 @@ function couldChangeCommittee(item: CommitteeResult, bounds: Uncertainty): boole
   });
 }
 
-/** Whether the disputed ballots could change the verdict, winners, order of alternates, ties or run-off. */
-export function couldChange(item: ItemResult, { removed, added }: Disputed, omitted: Weight): boolean {
+/** Omitted owners raise the quorum whether or not they would have voted. Returns nothing if that alone loses it. */
+function bound(item: ItemResult, { removed, added }: Disputed, omitted: Weight): Uncertainty | undefined {
   const { tookPart } = item.readings.byRule;
   const listed = item.turnout.both.total;
-  // Omitted owners raise the quorum whether or not they would have voted.
   const total = add(listed, omitted);
-  if (participation(tookPart, listed).reached && !participation(tookPart, total).reached) return true;
+  if (participation(tookPart, listed).reached && !participation(tookPart, total).reached) return undefined;
 
-  const bounds = new Uncertainty(tookPart, total, { removed, added: add(added, omitted) });
+  return new Uncertainty(tookPart, total, { removed, added: add(added, omitted) });
+}
+
+/** Whether the disputed ballots could change the verdict, winners, order of alternates, ties or run-off. */
+export function couldChange(item: ItemResult, disputed: Disputed, omitted: Weight): boolean {
+  const bounds = bound(item, disputed, omitted);
+  if (!bounds) return true;
   const answer = bounds.answerFromQuorum();
   if (answer !== undefined) return answer;
 
   if (item.type === 'committee') return couldChangeCommittee(item, bounds);
   return couldChangeVerdict(item, bounds) || (item.type === 'choice' && couldChangeRunOff(item, bounds));
+}
+
+function couldUnseat(item: CommitteeResult, bounds: Uncertainty): boolean {
+  const { elected, alternates, ties, approvals } = item.readings.byRule;
+  if (ties.length > 0) return true;
+  if ([...elected, ...alternates].some((placed) => bounds.couldCross('ordinary', votesFor(item, placed)))) return true;
+
+  const lastMember = elected[elected.length - 1];
+  if (lastMember === undefined || item.committee.ranking !== 'people_then_area') return false;
+
+  // Without an area, a rival needs strictly more people.
+  return listContenders(item)
+    .filter((position) => !elected.includes(position) && approvals[position]?.carried)
+    .map((position) => ({ ...votesFor(item, position), area: 0n }))
+    .some((votes) => bounds.couldReach('people_then_area', votes, votesFor(item, lastMember)));
+}
+
+/**
+ * Whether the head counts alone show that the quorum or a win could be lost, which implies `couldChange` whatever the
+ * areas are. Every voter must have an area of 1.
+ */
+export function couldLoseByPeople(item: ItemResult, disputed: Disputed, omitted: Weight): boolean {
+  const { verdict } = item.readings.byRule;
+  if (verdict === 'too_few_took_part') return false;
+
+  const bounds = bound(item, disputed, omitted);
+  if (!bounds) return true;
+  const answer = bounds.answerFromQuorum();
+  if (answer !== undefined) return answer;
+
+  if (item.type === 'committee') return couldUnseat(item, bounds);
+  if (verdict === 'rejected') return bounds.couldCross('ordinary', votesFor(item, listContenders(item).length));
+
+  const winner = item.type === 'choice' ? item.readings.byRule.winner : 0;
+  return verdict === 'carried' && winner !== undefined && bounds.couldCross(item.majority, votesFor(item, winner));
 }
 
 /** Whether the outcome depends on the rule for counting blank and invalid ballots as turnout. */

@@ -7,7 +7,7 @@ import type { Participation } from '../record/annex.ts';
 import type { ItemResult } from '../record/decide.ts';
 import { listAnnulled, type Ruling } from '../record/rulings.ts';
 import { mayHaveLoweredTurnout, type Facts } from './facts.ts';
-import { couldChange, dependsOnInvalid, measureMargin, type Margin } from './item.ts';
+import { couldChange, couldLoseByPeople, dependsOnInvalid, measureMargin, type Margin } from './item.ts';
 import type { Line } from './levels.ts';
 import { describeDisclosure } from './sentences.ts';
 import { sumAll, sumBlocking, toDisputed, weighOmitted } from './sums.ts';
@@ -54,7 +54,7 @@ export interface Disclosure {
   readonly inHeadCounts?: Disclosure;
 }
 
-export function weighItems(result: CurrentResult, facts: Facts): ItemDisclosure[] {
+export function weighItems(result: CurrentResult, facts: Facts, isAtRisk = couldChange): ItemDisclosure[] {
   const nonVoters = lessOf(result.participation.entitled, result.participation.tookPart);
   const all = toDisputed(sumAll(facts, result.participation.entitled), nonVoters);
   const blocking = toDisputed(sumBlocking(facts, result.participation.entitled), nonVoters);
@@ -65,9 +65,9 @@ export function weighItems(result: CurrentResult, facts: Facts): ItemDisclosure[
 
   return result.items.map(
     (item, position): ItemDisclosure => ({
-      couldChange: couldChange(item, all, omitted.all),
-      isContested: couldChange(item, blocking, omitted.upheld),
-      nonVotersCouldChange: doNonVotersMatter && couldChange(item, withNonVoters, omitted.all),
+      couldChange: isAtRisk(item, all, omitted.all),
+      isContested: isAtRisk(item, blocking, omitted.upheld),
+      nonVotersCouldChange: doNonVotersMatter && isAtRisk(item, withNonVoters, omitted.all),
       dependsOnInvalid: dependsOnInvalid(item),
       isAnnulled: annulled.includes(position),
       margin: measureMargin(item, result.ranking),
@@ -107,9 +107,16 @@ function findNextInLine(item: ItemResult | undefined): number | undefined {
 
 function weighInHeadCounts(result: CurrentResult, facts: Facts, attested: Attested): ItemDisclosure[] {
   const effects = listEffects(attested, facts, result.participation);
-  return weighItems(result, facts).map(({ margin, ...item }, position) => {
+  return weighItems(result, facts, couldLoseByPeople).map(({ margin, ...item }, position) => {
+    const stated = effects[position] ?? item;
     const rival = margin.rival === undefined ? undefined : (findNextInLine(result.items[position]) ?? margin.rival);
-    return { ...item, ...effects[position], margin: { ...margin, rival } };
+    return {
+      ...item,
+      couldChange: item.couldChange || stated.couldChange,
+      isContested: item.isContested || stated.isContested,
+      nonVotersCouldChange: item.nonVotersCouldChange || stated.nonVotersCouldChange,
+      margin: { ...margin, rival },
+    };
   });
 }
 

@@ -13,9 +13,14 @@ import type { Opening } from './opening.ts';
 
 /** Each entry costs a signature check on a large document. */
 const MAX_ENTRIES = 10_000;
+/** Addenda and place warnings pile up from entry to entry, and merging them takes quadratic time. */
+const MAX_MERGED_REMARKS = 100_000;
 
 const OTHER_FORMAT = bilingual('这种格式的档案不能有这一条', 'not allowed in a record of this format');
-const UNSIGNED = bilingual('计票单以前没有记下结果需要说明的情况', 'no facts are stated before the paper tally sheet');
+const UNSIGNED = bilingual(
+  '计票单之前应当正好有一条情况说明',
+  'the facts must be stated exactly once before the paper tally sheet',
+);
 
 const refuse = ({ index }: Leaf): Bilingual => at(`第 ${index} 条`, `entry ${index}`, OTHER_FORMAT);
 
@@ -29,6 +34,7 @@ const succeed = (earlier: Facts | undefined, later: Facts): Facts =>
 
 export class LoggedFacts {
   latest: Facts | undefined;
+  private mergedRemarks = 0;
   private readonly work: Work;
   private readonly keys: Opening['keys'];
 
@@ -41,8 +47,8 @@ export class LoggedFacts {
     const { work } = this;
     const { index } = leaf;
 
-    const isTooMany = leaf.type === 'facts' && work.factsEntries.length >= MAX_ENTRIES;
-    const refusal = isTooMany ? refuse(leaf) : findFormatFault(leaf, work.hasEditions);
+    const isFull = work.factsEntries.length >= MAX_ENTRIES || this.mergedRemarks > MAX_MERGED_REMARKS;
+    const refusal = leaf.type === 'facts' && isFull ? refuse(leaf) : findFormatFault(leaf, work.hasEditions);
     if (refusal) {
       work.fail('log', LOG, refusal);
     } else if (leaf.type === 'facts') {
@@ -57,7 +63,10 @@ export class LoggedFacts {
   /** The trustees sign the log only up to the tally sheet. */
   checkAreSigned({ sheet }: History): void {
     const { hasEditions, factsEntries } = this.work;
-    if (hasEditions && sheet && (factsEntries[0] ?? Infinity) >= sheet.size) this.work.fail('log', LOG, UNSIGNED);
+    if (!hasEditions || !sheet) return;
+
+    const signed = factsEntries.filter((index) => index < sheet.size);
+    if (signed.length !== 1) this.work.fail('log', LOG, UNSIGNED);
   }
 
   private readEntry({ index, facts, exact, turnout }: Extract<Leaf, { type: 'facts' }>): void {
@@ -73,7 +82,12 @@ export class LoggedFacts {
     }
 
     const { value, fault } = attempt(() => resolveFacts(work, this.keys, facts, exact));
-    if (fault) work.fail('log', LOG, fault);
-    else this.latest = succeed(this.latest, value);
+    if (fault) {
+      work.fail('log', LOG, fault);
+      return;
+    }
+
+    this.latest = succeed(this.latest, value);
+    this.mergedRemarks += this.latest.addenda.length + this.latest.placeWarnings.length;
   }
 }
