@@ -175,8 +175,8 @@ pub const DATA_KINDS: &[DataKind] = &[
     },
     DataKind {
         description: [
-            "公开档案：房号、面积、姓、加密的选票、见证人",
-            "the public record: flat, area, surname, encrypted ballots, witnesses",
+            "公开档案：房号、面积、姓、加密的选票、经手纸票的人；记名投票还有精确面积和核验人",
+            "the public record: flat, area, surname, encrypted ballots, who handled paper ballots and, in a named vote, exact areas and who checked each voter",
         ],
         purpose: ["人人可以核对选票和人数", "lets anyone check the ballots and head counts"],
         audience: AUDIENCE_PUBLIC,
@@ -184,8 +184,8 @@ pub const DATA_KINDS: &[DataKind] = &[
     },
     DataKind {
         description: [
-            "不再公开的档案，以及有精确面积和核验人姓名的完整档案",
-            "the record once it is no longer public, and the full record with exact areas and who checked each voter",
+            "不再公开的档案，以及无记名投票的完整档案（有精确面积和核验人姓名）",
+            "the record once it is no longer public, and a secret ballot's full record, with exact areas and who checked each voter",
         ],
         purpose: PURPOSE_EVIDENCE,
         audience: [

@@ -47,7 +47,7 @@ const asked = ask(async () => {
         <a v-if="poll.record_access === 'public'" class="go" :href="`/verify?poll=${encodeURIComponent(pollId)}`">
           <AppIcon :icon="ShieldCheck" /><span class="grow">{{ say(W.check) }}</span><AppIcon :icon="ChevronRight" />
         </a>
-        <a class="go" v-bind="poll.record_access === 'public' ? { href: address('record'), download: `${pollId}.zip` } : { href: linkTo('files') }">
+        <a class="go" v-bind="poll.record_access === 'public' ? { href: address('record'), download: '' } : { href: linkTo('files') }">
           <AppIcon :icon="Download" /><span class="grow">{{ say(W.record) }}</span><AppIcon :icon="ChevronRight" />
         </a>
       </div>
