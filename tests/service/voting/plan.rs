@@ -362,6 +362,18 @@ fn a_call_for_candidates_cannot_lift_the_deadline(server: &Server) {
     assert_refused(3, 3);
 }
 
+fn the_text_of_a_call_follows_its_dates(server: &Server) {
+    let stage = Stage::new(server, &[election()]);
+    stage.publishes(ROLL);
+
+    let kind = json!({ "kind": "call_for_candidates" });
+    let (notice, mut draft) = begun(&stage.chair, &stage.poll, &kind);
+    draft["window"] = json!({ "from": "2031-05-04", "until": "2031-05-20" });
+    let saved = stage.chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
+
+    assert!(saved["parts"].to_string().contains("2031年5月20日 24:00"), "{saved}");
+}
+
 /// Returns the day on which voting starts, after checking that the timeline agrees with itself.
 #[track_caller]
 fn read_agreed_start(stage: &Stage<'_>, query: &str) -> String {
@@ -440,6 +452,7 @@ fn every_code_that_can_block_a_step_has_a_call_that_removes_it() {
 
 stories!(
     a_call_for_candidates_cannot_lift_the_deadline,
+    the_text_of_a_call_follows_its_dates,
     the_plan_for_an_announcement_today_comes_true,
     a_blocker_names_the_call_that_removes_it,
     the_plan_and_the_proposed_dates_name_the_same_start,

@@ -73,6 +73,12 @@ pub struct Window {
     pub until: Date,
 }
 
+impl Window {
+    pub fn is_single_day(self) -> bool {
+        self.from == self.until
+    }
+}
+
 /// A part and its text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -175,10 +175,13 @@ pub fn create(
 fn set_nomination_dates(text: &mut notice::Notice, window: Window) {
     text.window = Some(window);
     if let Some(part) = text.parts.iter_mut().find(|part| part.part == Part::TimeWindow) {
-        let from = notice::draft::spoken(window.from);
-        let until = notice::draft::spoken(window.until);
-        part.text = format!("报名时间：{from} 至 {until} 24:00。");
+        part.text = format!("报名时间：{}。", describe_period(window));
     }
+}
+
+fn describe_period(window: Window) -> String {
+    let [from, until] = [window.from, window.until].map(notice::draft::spoken);
+    format!("{from} 至 {until} 24:00")
 }
 
 /// Adds each proposal's cost to the meeting notice, and lists the cost share table as an
@@ -233,9 +236,14 @@ pub fn update(
         }
     }
 
+    // Owners read the text, so it must follow the dates that the service enforces.
+    let periods = notice.text.window.map(describe_period).zip(change.window.map(describe_period));
     notice.text.window = change.window;
     notice.text.parts = change.parts;
     for part in &mut notice.text.parts {
+        if let Some((before, after)) = &periods {
+            part.text = part.text.replace(before, after);
+        }
         part.text = if part.part.is_one_line() {
             clean_line(&part.text)
         } else {
@@ -317,12 +325,15 @@ fn find_deadline_fault(
     draft: &notice::Notice,
 ) -> Result<Option<InvalidField>> {
     let window = draft.window.filter(|_| draft.kind == Kind::CallForCandidates);
-    let Some(Window { from, until }) = window else { return Ok(None) };
+    let Some(window) = window else { return Ok(None) };
 
     let today = polls::local_day(poll, ctx.now)?;
-    let messages = if from == until && polls::propose_nomination_dates(ctx, poll)?.is_some() {
+    let messages = if window.is_single_day()
+        && polls::propose_nomination_dates(ctx, poll)?.is_some()
+    {
         ["报名截止日期要晚于开始日期", "the last day for nominations must be after the first"]
-    } else if until < today && polls::find_promised_nomination_day(ctx, poll)? >= Some(today) {
+    } else if window.until < today && polls::find_promised_nomination_day(ctx, poll)? >= Some(today)
+    {
         [
             "报名还没有截止。新的截止日期不能早于今天",
             "nominations are still open, so the last day must be today or later",
