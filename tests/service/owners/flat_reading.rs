@@ -108,7 +108,7 @@ fn a_name_that_an_import_would_hold_is_refused(server: &Server) {
         ("3/1/201", "王师傅", "owner_placeholder"),
         ("3/1/201", "叶建国之子", "owner_placeholder"),
         ("3/1/201", "租户", "owner_placeholder"),
-        ("3/1/201", "王秀兰😀", "owner_placeholder"),
+        ("3/1/201", "孙立新😀", "owner_placeholder"),
         ("3/1/201", "张建军 李淑芬", "two_owners_unclear"),
         ("3/1/201", "王秀兰（已故）", "owner_deceased"),
         ("3/1/201", "/", "owner_missing"),

@@ -1,7 +1,7 @@
 //! Parses the owner name cell, which may hold one or more people, a company or a placeholder.
 
 use super::name_breaks;
-use super::surname::split_names;
+use super::surname::{self, split_names};
 use super::width::tight;
 use crate::roll_import::sheet::BROKEN;
 
@@ -114,7 +114,9 @@ const PLACEHOLDERS: [&str; 69] = [
 ];
 
 /// A short text that contains one of these is not a name.
-const NON_NAME_WORDS: [&str; 31] = [
+const NON_NAME_WORDS: [&str; 33] = [
+    "未录入",
+    "新业主",
     "不详",
     "未知",
     "不明",
@@ -361,7 +363,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
     {
         return Owners::Placeholder { developer: true };
     }
-    if is_placeholder(&bare) || bare.contains(BROKEN) || bare.contains(is_emoji) {
+    if is_placeholder(&bare) || is_garbled(&bare) || bare.contains(is_emoji) {
         return Owners::Placeholder { developer: false };
     }
 
@@ -406,7 +408,8 @@ pub(super) fn is_not_a_name(text: &str) -> bool {
                 || "故亡卖售租迁".contains(text)
                 || !text.contains(char::is_alphabetic)
         }
-        _ => is_word(text) || is_placeholder(text),
+        // 小明 may be the second line of 欧阳小明.
+        _ => is_word(text) || (is_placeholder(text) && !is_nickname(text)),
     }
 }
 
@@ -449,13 +452,39 @@ fn split_at_brackets(name: &str) -> Option<[&str; 2]> {
     (is_name(first.trim()) && is_name(second.trim())).then_some([first.trim(), second.trim()])
 }
 
+/// Whether a program has printed an object, or decoded a name with the wrong encoding.
+fn is_garbled(bare: &str) -> bool {
+    if surname::is_full_name(bare) {
+        return false;
+    }
+
+    // In UTF-8, a Chinese character is one of the bytes for ä to é, and two more above 127.
+    let characters: Vec<char> = bare.chars().collect();
+    let is_latin_reading = characters
+        .windows(3)
+        .any(|bytes| matches!(bytes, ['ä'..='é', '\u{80}'..='\u{2122}', '\u{80}'..='\u{2122}']));
+
+    let (bytes, ..) = encoding_rs::GBK.encode(bare);
+    let original = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
+    let is_gbk_reading = original.chars().take_while(|one| is_han(*one)).count() >= 2;
+
+    bare.contains(BROKEN)
+        || bare.contains("[object")
+        || bare.ends_with("[]")
+        || is_latin_reading
+        || is_gbk_reading
+}
+
+fn is_nickname(bare: &str) -> bool {
+    bare.strip_prefix(['老', '小']).is_some_and(|rest| rest.chars().count() == 1)
+}
+
 fn is_placeholder(bare: &str) -> bool {
     let honorific =
         ["先生", "女士", "小姐", "某", "某某", "家", "阿姨", "太太", "师傅", "老师", "老板", "总"];
     let only_surname = honorific
         .iter()
         .any(|word| bare.strip_suffix(word).is_some_and(|rest| rest.chars().count() <= 1));
-    let nickname = bare.strip_prefix(['老', '小']).is_some_and(|rest| rest.chars().count() == 1);
     let relative = ["妻子", "丈夫", "爱人", "儿子", "女儿", "之妻", "之子", "之女"]
         .iter()
         .any(|word| bare.strip_suffix(word).is_some_and(|owner| owner.chars().count() > 1));
@@ -469,7 +498,7 @@ fn is_placeholder(bare: &str) -> bool {
 
     PLACEHOLDERS.contains(&bare)
         || only_surname
-        || nickname
+        || is_nickname(bare)
         || relative
         || withheld
         || bare.chars().count() == 1
@@ -593,6 +622,11 @@ mod tests {
     }
 
     #[test]
+    fn a_wrapped_given_name_is_not_a_nickname() {
+        assert_eq!(name_breaks::unwrap_lines("欧阳\n小明"), "欧阳小明");
+    }
+
+    #[test]
     fn a_single_name_is_normalised_without_being_split() {
         for (text, name) in [
             (" 万子洋\u{3000}", "万子洋"),
@@ -607,6 +641,24 @@ mod tests {
             ("空小明", "空小明"),
         ] {
             assert_eq!(owners(text), named(&[name]), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_garbled_name_is_no_name() {
+        for name in ["周玉兰", "王秀兰", "李娜", "欧阳和平"] {
+            let latin1: String = name.bytes().map(char::from).collect();
+            let [windows, gbk] = [encoding_rs::WINDOWS_1252, encoding_rs::GBK]
+                .map(|encoding| encoding.decode(name.as_bytes()).0.replace(BROKEN, ""));
+            for text in [latin1, windows, gbk] {
+                assert_eq!(owners(&text), Owners::Placeholder { developer: false }, "{text}");
+            }
+        }
+        for text in ["[object Object]", "System.Object[]", "未录入", "新业主"] {
+            assert_eq!(owners(text), Owners::Placeholder { developer: false }, "{text}");
+        }
+        for name in ["Zoë Créée", "Päivi Jäälä", "鄢璐璐", "阚鑫"] {
+            assert_eq!(owners(name), named(&[name]), "{name}");
         }
     }
 
