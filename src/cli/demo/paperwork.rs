@@ -19,11 +19,11 @@ pub(super) fn approve_registrations(stage: &Stage<'_>) -> Result<(), CommandErro
         let (details, etag) = chair.look(&path)?;
         let approval = to_approval(stage, &details);
         match chair.send("POST", &format!("{path}/confirm"), &etag, &approval) {
-            // Staff would not guess which flat is meant either.
-            Err(error) if error.code == "flat_similar" => {
+            // Staff would not guess what is meant either.
+            Err(error) if error.code == "flat_similar" || error.code == "field_invalid" => {
                 let answer = stage.write([
-                    "看不出是哪一套房。请写全楼栋、单元和房号。",
-                    "We cannot tell which flat this is. Give its building, stairwell and room.",
+                    "看不出是哪一套房、哪一位业主。请写全楼栋、单元、房号和姓名。",
+                    "We cannot tell which flat or owner this is. Give the building, stairwell, room and full name.",
                 ]);
                 let rejection = json!({ "reason": "unit_unknown", "answer": answer });
                 chair.send("POST", &format!("{path}/reject"), &etag, &rejection)?

@@ -136,7 +136,13 @@ fn a_missing_building_does_not_add_a_listed_unit_again(server: &Server) {
     assert_similar(&roll.put("-/-/B002"), "地库-B002");
     assert_similar(&roll.put("-/-/B2"), "地库-B002");
     assert_similar(&roll.put("-/1/201"), "3-1-201");
+    assert_similar(&roll.put("地库/-/B-002"), "地库-B002");
+    assert_similar(&roll.put("地下车库/-/B002"), "地库-B002");
     assert_similar(&roll.import(&write_space("B002"), true), "地库-B002");
+    for building in ["-", "地下车库"] {
+        let file = format!("楼栋,{}", write_space(&format!("{building},B002")));
+        assert_similar(&roll.import(&file, true), "地库-B002");
+    }
     assert_eq!(roll.list(), before);
 
     roll.put("-/-/B003").ok(201);
@@ -146,9 +152,11 @@ fn a_missing_building_does_not_add_a_listed_unit_again(server: &Server) {
     roll.put("4/1/101").ok(201);
 }
 
-fn a_registration_does_not_add_a_listed_flat_again(server: &Server) {
+fn approve_as_new_flat(server: &Server, unit: Value) -> Answer {
     let roll = Roll::of_three_flats(server);
-    claims::submit(server, &roll.community, &claims::of("3栋201", "王秀兰", "13904310001"));
+    let mut claim = claims::of("3栋201", "王秀兰", "13904310001");
+    claim["unit"] = unit;
+    claims::submit(server, &roll.community, &claim);
 
     let list = format!("/api/v1/communities/{}/claims", roll.community);
     let claim = format!("{list}/{}", text(&roll.chair.get(&list).ok(200)["items"][0]["id"]));
@@ -161,7 +169,18 @@ fn a_registration_does_not_add_a_listed_flat_again(server: &Server) {
     });
 
     let confirm = roll.chair.request("POST", &format!("{claim}/confirm"));
-    assert_similar(&confirm.header("If-Match", &seen.etag()).json(&body).send(), "3-1-201");
+    confirm.header("If-Match", &seen.etag()).json(&body).send()
+}
+
+fn a_registration_does_not_add_a_listed_flat_again(server: &Server) {
+    let answer = approve_as_new_flat(server, json!({ "building": "3", "room": "201" }));
+    assert_similar(&answer, "3-1-201");
+}
+
+fn a_registration_does_not_add_an_implausible_address(server: &Server) {
+    let unit = json!({ "building": "3", "stair": "null", "room": "201" });
+    let refusal = approve_as_new_flat(server, unit).problem(422, "field_invalid");
+    assert_eq!(refusal["errors"][0]["code"], "unit_missing");
 }
 
 fn a_put_never_changes_a_flat_of_another_phase(server: &Server) {
@@ -374,6 +393,7 @@ stories!(
     a_missing_stairwell_does_not_add_a_listed_flat_again,
     a_missing_building_does_not_add_a_listed_unit_again,
     a_registration_does_not_add_a_listed_flat_again,
+    a_registration_does_not_add_an_implausible_address,
     a_put_never_changes_a_flat_of_another_phase,
     a_put_tells_the_phases_of_a_roll_apart,
     a_file_never_changes_the_flats_of_another_phase,

@@ -89,10 +89,24 @@ fn read_number(room: &str) -> Option<&str> {
     (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(number)
 }
 
-/// Splits a room into its leading letters, and the rest without leading zeros.
+/// Splits a room into its leading letters, and the rest without leading zeros. `B-1` is `B1`, but
+/// `-101` is in a basement.
 pub fn split_room(room: &str) -> (&str, &str) {
     let rest = room.trim_start_matches(|character: char| character.is_ascii_alphabetic());
-    (room.strip_suffix(rest).unwrap_or_default(), rest.trim_start_matches('0'))
+    let letters = room.strip_suffix(rest).unwrap_or_default();
+    let number = if letters.is_empty() { rest } else { rest.trim_start_matches('-') };
+    (letters, number.trim_start_matches('0'))
+}
+
+/// Gives one name to the buildings that systems write in several ways. `-` stands for none.
+pub fn to_usual_building(building: &str) -> &str {
+    match building {
+        "-" => "",
+        "地下车库" | "地下车位" | "地下停车场" | "车库" | "车位" | "停车场" => {
+            "地库"
+        }
+        other => other,
+    }
 }
 
 /// Whether two addresses in one building may be the same flat, because they differ at most in a
@@ -106,5 +120,6 @@ pub fn may_be_same_door(one: &UnitAddress, other: &UnitAddress) -> bool {
 /// and `地库-B002`. A listed `101` without a stairwell does not stand for every building's 101.
 pub fn may_omit_building(new: &UnitAddress, listed: &UnitAddress) -> bool {
     may_be_same_door(new, listed)
-        && (new.building.is_empty() || (listed.building.is_empty() && new.stair == listed.stair))
+        && (to_usual_building(&new.building).is_empty()
+            || (to_usual_building(&listed.building).is_empty() && new.stair == listed.stair))
 }

@@ -56,8 +56,8 @@ refusal_table! {
         409,
         "flat_outdated",
         [
-            "这样改会撤销已经确认的业主登记或工作人员的更正；请核对您的资料，确实有变的，请业主登记，或者请工作人员更正",
-            "This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat"
+            "这样改会撤销已经确认的业主登记或工作人员的更正；请核对您的资料，确实有变的，请业主登记，或者请工作人员更正、导入这套房",
+            "This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct or import the flat"
         ]
     ),
     /// A new flat's address differs from a listed one only in its building, stairwell or phase.

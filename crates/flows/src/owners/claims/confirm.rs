@@ -189,7 +189,7 @@ fn build_unit_content(
         if current.is_some() {
             return Err(field_error("becomes", FieldError::Taken).into());
         }
-        rolls::check_no_similar_flat(ctx, community, unit)?;
+        rolls::check_new_flat(ctx, community, unit)?;
 
         let given =
             GivenUnit { purpose: Some(*purpose), area: Some(*area), area_basis: Some(*area_basis) };

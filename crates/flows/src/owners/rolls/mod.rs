@@ -63,7 +63,7 @@ pub(crate) use contact::{SmsNumber, find_sms_number, list_phones, load_sms_numbe
 pub use content::{Owner, Unit, UnitContent};
 pub(crate) use erase::erase_unused_units;
 pub(crate) use rehearse::copy_for_rehearsal;
-pub(crate) use spelling::check_no_similar_flat;
+pub(crate) use spelling::check_new_flat;
 pub use spelling::normalize_address;
 pub(crate) use version::{StoredRoll, find_holder, find_unit, get_unit, load_part, open_part};
 pub use version::{

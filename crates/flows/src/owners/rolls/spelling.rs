@@ -85,15 +85,15 @@ fn stood_beside(ctx: &mut Context<'_>, history: &[UnitRow], other: &UnitAddress)
 }
 
 /// Refuses a new flat whose address an import would hold for review, or that may already be listed.
-pub(super) fn check_new_flat(
+pub(crate) fn check_new_flat(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     flat: &UnitAddress,
 ) -> Result<()> {
     if is_implausible_address(flat) {
         let messages = [
-            "这不像房号，请核对。房号确实是这样的，请用导入添加，并确认这一行",
-            "This does not look like a flat's address. If it is right, add the flat with an import, and confirm its row",
+            "这不像房屋的地址。请核对楼栋、单元和房号，没有的部分不要写成 null",
+            "This does not look like a flat's address. Check the building, stairwell and room, and do not write null for a missing part",
         ];
         return Err(fields::invalid_field("room", "unit_missing", messages));
     }
@@ -101,7 +101,7 @@ pub(super) fn check_new_flat(
 }
 
 /// Refuses a new flat that the roll may list with or without a building, stairwell or phase.
-pub(crate) fn check_no_similar_flat(
+fn check_no_similar_flat(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     flat: &UnitAddress,
@@ -118,10 +118,11 @@ pub(crate) fn check_no_similar_flat(
 
     let mut similar = Vec::new();
     for building in &buildings {
-        if *building == on_roll || (is_open && strip_zone(building) == flat.building) {
+        let [usual, wanted] = [building, &on_roll].map(|name| listed::to_usual_building(name));
+        if usual == wanted || (is_open && strip_zone(building) == flat.building) {
             let others = list_flats(ctx, community, building)?.into_iter();
             similar.extend(others.filter(|other| listed::may_be_same_door(flat, other)));
-        } else if building.is_empty() || flat.building.is_empty() {
+        } else if usual.is_empty() || wanted.is_empty() {
             let others = list_flats(ctx, community, building)?.into_iter();
             similar.extend(others.filter(|other| listed::may_omit_building(flat, other)));
         }
@@ -172,7 +173,8 @@ fn check_none_is_kept_twice<'u>(
     kept: &[Unit],
 ) -> Result<()> {
     let to_key = |Unit { address, .. }: &Unit| {
-        (strip_zone(&address.building), listed::split_room(&address.room).1.to_owned())
+        let building = strip_zone(listed::to_usual_building(&address.building));
+        (building, listed::split_room(&address.room).1.to_owned())
     };
     let mut by_number: HashMap<String, BTreeMap<String, Vec<&Unit>>> = HashMap::new();
     for unit in kept {
@@ -195,15 +197,15 @@ fn check_none_is_kept_twice<'u>(
 /// Compares a file's unit with a kept one whose building differs at most in its phase, or in that
 /// one of them has none.
 fn may_be_same_unit(new: &Unit, old: &Unit) -> bool {
-    let buildings = [&new.address.building, &old.address.building];
-    if new.address.building == old.address.building {
+    let buildings @ [new_building, old_building] =
+        [new, old].map(|unit| listed::to_usual_building(&unit.address.building));
+    if new_building == old_building {
         return listed::may_be_same_door(&new.address, &old.address);
     }
 
     if buildings.iter().any(|name| name.is_empty()) {
         // Parking space 101 is not flat 101. A row that states no use is read as a home.
-        let may_omit_use =
-            new.address.building.is_empty() && new.content.purpose == UnitUse::Residential;
+        let may_omit_use = new_building.is_empty() && new.content.purpose == UnitUse::Residential;
         return listed::may_omit_building(&new.address, &old.address)
             && (new.content.purpose == old.content.purpose || may_omit_use);
     }
