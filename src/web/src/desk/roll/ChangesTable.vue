@@ -1,17 +1,24 @@
 <script setup lang="ts">
 /** Shows flats before and after a change of the roll. */
+import { computed } from 'vue';
 import { area, room } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { linkToFlat } from './flats.ts';
 import { CHANGED_FIELD_LABELS, TEXTS, USES } from './words.ts';
 
-defineProps<{
+const props = defineProps<{
   community: string;
   changes: readonly Schema<'RollChange'>[];
   /** The side that is on the roll. A flat that is missing there has no page to link to. */
   current: 'before' | 'after';
 }>();
+
+const labels = computed(() =>
+  props.current === 'after'
+    ? TEXTS
+    : { before: TEXTS.after, after: TEXTS.afterRestore, added: TEXTS.returns, removed: TEXTS.leaves },
+);
 
 const describeUnit = (unit: Schema<'UnitShown'>): string =>
   [unit.name, t(area(unit.area_centi_m2)), t(USES[unit.use])].join(' · ');
@@ -24,8 +31,8 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
         <tr>
           <th>{{ t(TEXTS.room) }}</th>
           <th>{{ t(TEXTS.what) }}</th>
-          <th>{{ t(TEXTS.before) }}</th>
-          <th>{{ t(TEXTS.after) }}</th>
+          <th>{{ t(labels.before) }}</th>
+          <th>{{ t(labels.after) }}</th>
         </tr>
       </thead>
       <tbody>
@@ -39,9 +46,9 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
           <td>
             {{
               !change.before
-                ? t(TEXTS.added)
+                ? t(labels.added)
                 : !change.after
-                  ? t(TEXTS.removed)
+                  ? t(labels.removed)
                   : change.facets.map((facet) => t(CHANGED_FIELD_LABELS[facet])).join(' · ')
             }}
           </td>

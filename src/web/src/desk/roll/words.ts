@@ -78,7 +78,7 @@ export const weight = (flats: number): Bilingual =>
 
 export const ORIGINS: Readonly<Record<RollOrigin, Bilingual>> = {
   import: bilingual('导入或恢复', 'import or restore'),
-  amendment: bilingual('逐户更正', 'manual correction'),
+  amendment: bilingual('更正、登记或接口同步', 'correction, registration or API sync'),
 };
 
 /** Suggested reasons for counting two voters separately although they share some owners. */
@@ -144,6 +144,9 @@ export const TEXTS = {
   compare: bilingual('和哪一版比', 'Compared with'),
   before: bilingual('原来', 'Before'),
   after: bilingual('现在', 'Now'),
+  afterRestore: bilingual('恢复以后', 'After the restore'),
+  returns: bilingual('会加回来', 'will return'),
+  leaves: bilingual('会去掉', 'will be removed'),
   what: bilingual('改了', 'Changed'),
   added: bilingual('新加的', 'added'),
   removed: bilingual('去掉了', 'removed'),
