@@ -21091,7 +21091,7 @@ paths:
             - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
             - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
             - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
-            - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
+            - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its building, stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
             - [`phase_unclear`](/problems/phase_unclear): The file names a phase but the roll does not, and most flats with the same number have other owners. If it is another phase, import one file with all phases. If it is the same one, remove the phase from the file
           headers:
             Yepiao-Request:
@@ -22096,7 +22096,7 @@ paths:
     get:
       tags:
       - rolls
-      summary: Preview how restoring an older version of the roll would affect owners.
+      summary: Preview which flats and owners restoring an older version of the roll would affect.
       description: |-
         Only the chair and members may do this.
 
@@ -22123,7 +22123,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/RollEffects"
+                $ref: "#/components/schemas/RestorationPreview"
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
@@ -22140,10 +22140,13 @@ paths:
       - rolls
       summary: Restore an older version of the roll.
       description: |-
-        The content is copied into a new version, so no version is lost. A poll follows the restore if
-        it only undoes corrections that staff made since the roll was published. Otherwise, publish the
-        roll again. Polls whose meeting was announced keep their roll. Only the chair and members may do
-        this.
+        The content is copied into a new version, so no version is lost. A flat keeps its owners if one
+        of them registered after that version, which the preview shows. To take a registration back,
+        reject its claim with `undo`.
+
+        A poll follows the restore if it only undoes corrections that staff made since the roll was
+        published. Otherwise, publish the roll again. Polls whose meeting was announced keep their roll.
+        Only the chair and members may do this.
 
         **Roles:** `chair`, `member`.
 
@@ -22179,7 +22182,7 @@ paths:
         required: true
       responses:
         "200":
-          description: The newest version has the same content
+          description: Nothing changes. The newest version
           content:
             application/json:
               schema:
@@ -41266,7 +41269,7 @@ components:
       description: |-
         A unit for which part of the file is ignored, because it predates a confirmed claim, a correction
         or a death. If the file is right, reject the claim with `undo`. If there is no claim, send the
-        unit in `overwrite` when you take the import.
+        unit in `overwrite` when you take the import. The preview of a restore has these warnings too.
       required:
       - code
       - unit
@@ -51390,6 +51393,30 @@ components:
           maxLength: 1000
           minLength: 1
       additionalProperties: false
+    RestorationPreview:
+      allOf:
+      - $ref: "#/components/schemas/RollEffects"
+      - type: object
+        required:
+        - changed_units
+        - changes
+        - warnings
+        properties:
+          changed_units:
+            type: integer
+            description: The number of units that would be added, changed or removed.
+            minimum: 0
+          changes:
+            type: array
+            items:
+              $ref: "#/components/schemas/RollChange"
+            description: The first 100 of those units, ordered by building, stairwell and room.
+          warnings:
+            type: array
+            items:
+              $ref: "#/components/schemas/ImportWarning"
+            description: The units that keep their owners, because one of them registered after that version.
+      description: What restoring an older version of the roll would do.
     ResultDisclosure:
       type: object
       description: |-
@@ -51630,6 +51657,29 @@ components:
           description: The buildings assigned to a canvasser.
         role:
           $ref: "#/components/schemas/Role"
+    RollChange:
+      allOf:
+      - $ref: "#/components/schemas/Address"
+      - type: object
+        required:
+        - facets
+        properties:
+          after:
+            oneOf:
+            - $ref: "#/components/schemas/UnitShown"
+              description: The unit after the change. Missing if the unit was removed.
+            - type: "null"
+          before:
+            oneOf:
+            - $ref: "#/components/schemas/UnitShown"
+              description: The unit before the change. Missing if the unit was added.
+            - type: "null"
+          facets:
+            type: array
+            items:
+              $ref: "#/components/schemas/RollFacet"
+            description: The names of the unit's properties that changed.
+      description: How a unit changed between two versions of the roll.
     RollCorrections:
       allOf:
       - $ref: "#/components/schemas/Page_RollChange"
@@ -52531,7 +52581,7 @@ components:
           description: The change applies once this is `approved`.
     SecondVerdict:
       type: string
-      description: "`approve` lets the new owner vote. `decline` raises an objection in their name."
+      description: "`approve` applies the change of owners to the poll. `decline` raises an objection instead."
       enum:
       - approve
       - decline

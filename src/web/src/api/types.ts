@@ -6619,7 +6619,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Preview how restoring an older version of the roll would affect owners.
+         * Preview which flats and owners restoring an older version of the roll would affect.
          * @description Only the chair and members may do this.
          *
          *     **Roles:** `chair`, `member`.
@@ -6646,10 +6646,13 @@ export interface paths {
         put?: never;
         /**
          * Restore an older version of the roll.
-         * @description The content is copied into a new version, so no version is lost. A poll follows the restore if
-         *     it only undoes corrections that staff made since the roll was published. Otherwise, publish the
-         *     roll again. Polls whose meeting was announced keep their roll. Only the chair and members may do
-         *     this.
+         * @description The content is copied into a new version, so no version is lost. A flat keeps its owners if one
+         *     of them registered after that version, which the preview shows. To take a registration back,
+         *     reject its claim with `undo`.
+         *
+         *     A poll follows the restore if it only undoes corrections that staff made since the roll was
+         *     published. Otherwise, publish the roll again. Polls whose meeting was announced keep their roll.
+         *     Only the chair and members may do this.
          *
          *     **Roles:** `chair`, `member`.
          *
@@ -14166,7 +14169,7 @@ export interface components {
         /**
          * @description A unit for which part of the file is ignored, because it predates a confirmed claim, a correction
          *     or a death. If the file is right, reject the claim with `undo`. If there is no claim, send the
-         *     unit in `overwrite` when you take the import.
+         *     unit in `overwrite` when you take the import. The preview of a restore has these warnings too.
          */
         ImportWarning: {
             /** @description The claim's reference number. Missing for a correction. */
@@ -19718,6 +19721,15 @@ export interface components {
              */
             reason: string;
         };
+        /** @description What restoring an older version of the roll would do. */
+        RestorationPreview: components["schemas"]["RollEffects"] & {
+            /** @description The number of units that would be added, changed or removed. */
+            changed_units: number;
+            /** @description The first 100 of those units, ordered by building, stairwell and room. */
+            changes: components["schemas"]["RollChange"][];
+            /** @description The units that keep their owners, because one of them registered after that version. */
+            warnings: components["schemas"]["ImportWarning"][];
+        };
         /**
          * @description What the current result did not count, which legal periods were shortened, and whether this
          *     could change the outcome.
@@ -19843,6 +19855,13 @@ export interface components {
             /** @description The buildings assigned to a canvasser. */
             buildings: string[];
             role: components["schemas"]["Role"];
+        };
+        /** @description How a unit changed between two versions of the roll. */
+        RollChange: components["schemas"]["Address"] & {
+            after?: components["schemas"]["UnitShown"] | null;
+            before?: components["schemas"]["UnitShown"] | null;
+            /** @description The names of the unit's properties that changed. */
+            facets: components["schemas"]["RollFacet"][];
         };
         /** @description The corrections of a published roll. */
         RollCorrections: components["schemas"]["Page_RollChange"] & {
@@ -20312,7 +20331,7 @@ export interface components {
             state: components["schemas"]["LateOwnerState"];
         };
         /**
-         * @description `approve` lets the new owner vote. `decline` raises an objection in their name.
+         * @description `approve` applies the change of owners to the poll. `decline` raises an objection instead.
          * @enum {string}
          */
         SecondVerdict: "approve" | "decline";
@@ -37031,7 +37050,7 @@ export interface operations {
              *     - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
              *     - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
              *     - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
-             *     - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
+             *     - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its building, stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
              *     - [`phase_unclear`](/problems/phase_unclear): The file names a phase but the roll does not, and most flats with the same number have other owners. If it is another phase, import one file with all phases. If it is the same one, remove the phase from the file
              */
             409: {
@@ -37679,7 +37698,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["RollEffects"];
+                    "application/json": components["schemas"]["RestorationPreview"];
                 };
             };
             401: components["responses"]["Unauthorized"];
@@ -37710,7 +37729,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The newest version has the same content */
+            /** @description Nothing changes. The newest version */
             200: {
                 headers: {
                     [name: string]: unknown;
