@@ -11,6 +11,7 @@ use crate::convener::Convener;
 use crate::fund;
 use crate::nomination::Birth;
 use crate::relay::Enterer;
+use crate::spelling::address::names_several_flats;
 
 /// Reads one section of the vectors.
 pub(crate) fn read_cases(section: &str) -> Vec<Value> {
@@ -58,6 +59,15 @@ fn age_bands_match_the_web_app() {
         let today: String = read_field(&case, "today");
 
         assert_eq!(case["band"], birth.band(today.parse().unwrap()), "{case}");
+    }
+}
+
+#[test]
+fn addresses_of_several_flats_match_the_web_app() {
+    for case in read_cases("flats") {
+        let typed: String = read_field(&case, "typed");
+
+        assert_eq!(case["is_several"], names_several_flats(&typed), "{case}");
     }
 }
 

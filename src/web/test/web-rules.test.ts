@@ -11,6 +11,7 @@ import { computeVerdict, type Meeting } from '../src/desk/meetings/meeting.ts';
 import { ageBand } from '../src/base/age-band.ts';
 import { isCancellable } from '../src/desk/timeline/cancel.ts';
 import { overHalf, threeQuarters } from '../src/public/result/majority.ts';
+import { toSenderStep } from '../src/public/steps/sender.ts';
 import { twoThirds } from '../src/public/turnout/quorum.ts';
 import { vectors } from './support.ts';
 
@@ -20,6 +21,7 @@ const cases = vectors<{
   states: { state: string; is_cancellable: boolean }[];
   resolutions: { needed: Meeting['needed']; present: number; agreed: number; verdict: string }[];
   ages: { birth: Schema<'BirthMonth'>; today: string; band: string }[];
+  flats: { typed: string; is_several: boolean }[];
   signatures: { signer: Convener; community: string; relayed_by?: Enterer; signature: string }[];
   entries: { content: EntryText & { corrects?: number }; parts: NoticePart[] }[];
 }>('web-rules-v1.json');
@@ -49,6 +51,13 @@ it.each(cases.resolutions)('previews $verdict when $agreed of $present members a
 
 it.each(cases.ages)('previews the age band $band on $today', ({ birth, today, band }) => {
   expect(ageBand(birth, Date.parse(`${today}T00:00:00+08:00`))).toBe(band);
+});
+
+const validateSender = (room: string, phone = '') =>
+  toSenderStep({ unit: { building: '', stair: '', room }, name: '童新民', phone }).validate?.();
+
+it.each(cases.flats)('agrees with the service on whether $typed is several flats', ({ typed, is_several }) => {
+  expect(Boolean(validateSender(typed)?.['unit'])).toBe(is_several);
 });
 
 it.each(cases.signatures)('previews the signature $signature', (vector) => {

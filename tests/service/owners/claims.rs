@@ -596,6 +596,7 @@ fn each_invalid_field_is_named_in_the_error(server: &Server) {
         ("unit", json!({ "room": " " }), "/unit/room"),
         ("unit", json!({ "building": "3\u{202e}", "room": "501" }), "/unit/building"),
         ("unit", json!({ "room": "5".repeat(41) }), "/unit/room"),
+        ("unit", json!({ "room": "3-1-201和5-1-401" }), "/unit/room"),
         ("name", json!(""), "/name"),
         ("phone", json!("139 0431 000"), "/phone"),
         ("basis", json!("hearsay"), "/basis"),

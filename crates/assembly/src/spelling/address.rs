@@ -3,7 +3,13 @@
 use yepiao_election::roll::UnitAddress;
 
 use super::fold::{fold, fold_for_search};
+pub use super::pieces::names_several_flats;
 use super::{listed, part, pieces, place, width};
+
+/// Such an address stays as it was typed, because any reading of it would lose a flat.
+fn has_several_flats(typed: &UnitAddress) -> bool {
+    [&typed.building, &typed.stair, &typed.room].into_iter().any(|text| names_several_flats(text))
+}
 
 /// A room in a building that has a name in place of a number: `商业-1`, `商业1号铺`, `地库B001`.
 fn in_named_building(typed: &str) -> Option<[String; 3]> {
@@ -38,6 +44,10 @@ pub fn address(typed: &UnitAddress) -> UnitAddress {
 /// Like [`address`], but keeps the zone (`2期3号楼` → `二期3栋`) and allows villas without a room.
 /// [`building_on_roll`] then matches the roll's naming.
 pub fn full_address(typed: &UnitAddress) -> UnitAddress {
+    if has_several_flats(typed) {
+        return typed.clone();
+    }
+
     let mut entered = typed.clone();
     let is_whole = entered.building.trim().is_empty() && entered.stair.trim().is_empty();
     let text = if is_whole { &mut entered.room } else { &mut entered.building };
@@ -97,6 +107,10 @@ pub struct Site<'s> {
 impl Site<'_> {
     /// Reads the address of a flat that is about to be written, as an import reads its row.
     pub fn read_flat(&self, typed: &UnitAddress) -> UnitAddress {
+        if has_several_flats(typed) {
+            return typed.clone();
+        }
+
         let mut flat = full_address(typed);
         let (zone, building) =
             part::split(&flat.building).unwrap_or_else(|| (String::new(), flat.building.clone()));
@@ -181,6 +195,10 @@ fn fold_address(typed: &UnitAddress) -> UnitAddress {
 /// normalised, as a whole building, and split differently. The same forms of its simplest spelling
 /// follow.
 pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
+    if has_several_flats(typed) {
+        return vec![typed.clone()];
+    }
+
     let folded = fold_address(typed);
     // Respelling would drop a basement room's minus sign.
     let simplified = (!folded.room.trim_start().starts_with('-')).then(|| respell(typed));

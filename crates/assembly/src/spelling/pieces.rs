@@ -36,6 +36,8 @@ const MARKS: [(Role, &[&str]); 5] = [
 const STEMS: &str = "甲乙丙丁戊东南西北中左右";
 /// Placeholders for an empty field, and filler words before a number.
 const FILLERS: [&str; 6] = ["无", "没有", "第", "no", "的", "之"];
+/// Words that stand between two addresses.
+const CONJUNCTIONS: [&str; 9] = ["和", "与", "及", "跟", "或", "以及", "还有", "原", "现"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -224,6 +226,38 @@ fn split_without_community(text: &str) -> Vec<Piece> {
         .filter_map(|end| text.rsplit_once(end))
         .map(|(_, rest)| rest);
     split(rests.min_by_key(|rest| rest.len()).unwrap_or(&text))
+}
+
+/// Whether a second address follows the first, as in `3-1-201和5-1-401`. The other readers would
+/// take the first for a street address, and drop it. A merged flat such as `101、102` is one address.
+pub fn names_several_flats(text: &str) -> bool {
+    let text = translate_english_labels(&fold(text));
+    let pieces = split(&text);
+
+    let is_door =
+        |piece: &Piece| piece.kind == Kind::Digits && matches!(piece.role, None | Some(Role::Room));
+    let is_room = |piece: &Piece| is_door(piece) && (3..=4).contains(&piece.value().len());
+    let may_precede_room = |piece: &Piece| match piece.role {
+        Some(role) => matches!(role, Role::Building | Role::Stair | Role::Floor),
+        None => piece.kind == Kind::Digits,
+    };
+    let starts_address = |piece: &Piece| {
+        piece.role == Some(Role::Building)
+            || (piece.kind == Kind::Digits && piece.value().len() <= 2)
+    };
+
+    let first_end = pieces.iter().enumerate().position(|(index, piece)| {
+        let previous = index.checked_sub(1).and_then(|before| pieces.get(before));
+        let next = pieces.get(index.saturating_add(1));
+        let is_in_list = text.get(piece.span.end..).is_some_and(|rest| rest.starts_with('、'));
+
+        next.is_some_and(|next| CONJUNCTIONS.contains(&next.value()))
+            || (is_room(piece) && (is_in_list || previous.is_some_and(may_precede_room)))
+    });
+    first_end.is_some_and(|end| {
+        let rest = pieces.iter().skip(end.saturating_add(1));
+        rest.skip_while(|piece| !starts_address(piece)).skip(1).any(is_door)
+    })
 }
 
 /// The pieces of an address in one text.

@@ -83,6 +83,29 @@ fn finds_a_flat_typed_as_the_english_screens_show_it() {
 }
 
 #[test]
+fn never_reads_two_flats_as_one_of_them() {
+    let buildings = ["3", "5"].map(str::to_owned);
+    let site = address::Site { name: "湖光小区", buildings: &buildings };
+
+    for text in [
+        "3-1-201和5-1-401",
+        "3-1-201（原5-1-401）",
+        "3栋201 5号楼401",
+        "201、5-1-401",
+        "3-1-2A和5-1-401",
+        "三栋二零一和五栋四零一",
+        "湖光小区3-1-201，湖光小区5-1-401",
+        "Building 3, Flat 201 and Building 5, Flat 401",
+    ] {
+        let typed = unit("", "", text);
+        let spellings = address::list_spellings(&typed, &buildings);
+
+        assert!(spellings.iter().all(|spelling| *spelling == typed), "{spellings:?}");
+        assert_eq!(site.read_flat(&typed), typed);
+    }
+}
+
+#[test]
 fn different_spellings_of_a_flat_count_once() {
     let mut counted = flat::CountedFlats::default();
     assert!(counted.insert(&unit("3", "2", "501"), "杜春生"));

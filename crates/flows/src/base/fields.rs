@@ -177,6 +177,14 @@ pub(crate) fn contact_phone(
     Ok(Some(Zeroizing::new(number)))
 }
 
+/// Refuses a whole address that names more than one flat.
+pub(crate) fn check_one_flat(field: &'static str, text: &str) -> Result<(), Refusal> {
+    if yepiao_assembly::spelling::address::names_several_flats(text) {
+        return Err(fault(field, FieldError::SeveralFlats));
+    }
+    Ok(())
+}
+
 /// Validates names of buildings: at most 200, each of at most 40 characters. Removes duplicates and
 /// keeps the order.
 pub fn buildings(names: &[String]) -> Result<Vec<String>, Refusal> {

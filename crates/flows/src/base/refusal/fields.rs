@@ -45,6 +45,15 @@ refusals! {
                  international number"
             ]
         ),
+        /// The address names more than one flat.
+        SeveralFlats => (
+            422,
+            "several_flats",
+            [
+                "一次只能填一套房的房号，如 3-2-501。有几套房的，请先填其中一套",
+                "Enter only one flat, such as 3-2-501. If you have several, start with one of them"
+            ]
+        ),
         /// The value is not one of the known values.
         Unknown => (
             422,

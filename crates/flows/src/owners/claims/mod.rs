@@ -135,6 +135,11 @@ pub(crate) fn validate_unit(address: &UnitAddress) -> Result<UnitAddress, Refusa
         room: part("unit/room", room)?,
     };
 
+    // An address with a building may have been picked from the roll, whatever its room is called.
+    if unit.building.is_empty() {
+        fields::check_one_flat("unit/room", &unit.room)?;
+    }
+
     // Only a villa may have an empty room number.
     if typed::full_address(&unit).room.is_empty() {
         fields::line("unit/room", room, 40)?;

@@ -1,5 +1,6 @@
 /** The first step of a form that needs no SMS code: who is sending it. */
 import type { Address } from '../../base/identity/identity.ts';
+import type { Bilingual } from '../../i18n/text.ts';
 import type { Step } from './steps.ts';
 import { STEP_TEXTS } from './words.ts';
 
@@ -9,11 +10,20 @@ export interface Sender {
   phone: string;
 }
 
+/** The common ways to write two addresses. The server knows more of them. */
+const TWO_FLATS =
+  /\d(?:-|栋|幢|号楼|单元)[1-9]\d{2,3}室?[\s、,;(和与及原]+[1-9]\d?(?:-|栋|幢|号楼)(?:\d\d?(?:-|单元))?\d{3}/;
+
+function findFlatProblem({ building, room }: Address): Bilingual | false {
+  if (!room) return STEP_TEXTS.flatMissing;
+  return !building && TWO_FLATS.test(room.normalize('NFKC')) && STEP_TEXTS.severalFlats;
+}
+
 export const toSenderStep = (sender: Sender): Step<'sender'> => ({
   name: 'sender',
   fields: ['unit', 'name', 'phone'],
   validate: () => ({
-    unit: !sender.unit.room && STEP_TEXTS.flatMissing,
+    unit: findFlatProblem(sender.unit),
     name: !sender.name.trim() && STEP_TEXTS.nameMissing,
   }),
 });

@@ -14,6 +14,10 @@ export const STEP_TEXTS = {
   name: bilingual('姓名', 'Name'),
   phone: bilingual('电话', 'Phone'),
   flatMissing: bilingual('请填房号', 'Enter your flat'),
+  severalFlats: bilingual(
+    '一次只能填一套房的房号，如 3-2-501。有几套房的，请先填其中一套',
+    'Enter only one flat, such as 3-2-501. If you have several, start with one of them',
+  ),
   nameMissing: bilingual('请填姓名', 'Enter your name'),
   takePhoto: bilingual('拍照', 'Take a photo'),
   noPhoto: bilingual('没有照片', 'No photo'),
