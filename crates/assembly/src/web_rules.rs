@@ -9,9 +9,10 @@ use yepiao_election::weight::Weight;
 use crate::board::Content;
 use crate::convener::Convener;
 use crate::fund;
-use crate::nomination::Birth;
+use crate::nomination::{ADULT_AGE, Birth};
 use crate::relay::Enterer;
 use crate::spelling::address::names_several_flats;
+use crate::spelling::phone::callable;
 
 /// Reads one section of the vectors.
 pub(crate) fn read_cases(section: &str) -> Vec<Value> {
@@ -59,6 +60,25 @@ fn age_bands_match_the_web_app() {
         let today: String = read_field(&case, "today");
 
         assert_eq!(case["band"], birth.band(today.parse().unwrap()), "{case}");
+    }
+}
+
+#[test]
+fn coming_of_age_matches_the_web_app() {
+    for case in read_cases("adults") {
+        let birth: Birth = read_field(&case, "birth");
+        let today: String = read_field(&case, "today");
+
+        assert_eq!(case["is_under_age"], birth.age(today.parse().unwrap()) < ADULT_AGE, "{case}");
+    }
+}
+
+#[test]
+fn callable_numbers_match_the_web_app() {
+    for case in read_cases("phones") {
+        let typed: String = read_field(&case, "typed");
+
+        assert_eq!(case["is_callable"], callable(&typed).is_some(), "{case}");
     }
 }
 

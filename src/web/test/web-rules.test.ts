@@ -8,7 +8,7 @@ import type { Enterer } from '../src/base/relay.ts';
 import { toNoticeParts, toSignature, type EntryText } from '../src/desk/board/paper.ts';
 import { predictMajority, RECALL } from '../src/desk/items/subjects.ts';
 import { computeVerdict, type Meeting } from '../src/desk/meetings/meeting.ts';
-import { ageBand } from '../src/base/age-band.ts';
+import { ageBand, isUnderAge } from '../src/base/age-band.ts';
 import { isCancellable } from '../src/desk/timeline/cancel.ts';
 import { overHalf, threeQuarters } from '../src/public/result/majority.ts';
 import { toSenderStep } from '../src/public/steps/sender.ts';
@@ -21,6 +21,8 @@ const cases = vectors<{
   states: { state: string; is_cancellable: boolean }[];
   resolutions: { needed: Meeting['needed']; present: number; agreed: number; verdict: string }[];
   ages: { birth: Schema<'BirthMonth'>; today: string; band: string }[];
+  adults: { birth: Schema<'BirthMonth'>; today: string; is_under_age: boolean }[];
+  phones: { typed: string; is_callable: boolean }[];
   flats: { typed: string; is_several: boolean }[];
   signatures: { signer: Convener; community: string; relayed_by?: Enterer; signature: string }[];
   entries: { content: EntryText & { corrects?: number }; parts: NoticePart[] }[];
@@ -53,11 +55,19 @@ it.each(cases.ages)('previews the age band $band on $today', ({ birth, today, ba
   expect(ageBand(birth, Date.parse(`${today}T00:00:00+08:00`))).toBe(band);
 });
 
+it.each(cases.adults)('agrees with the service on who is under age on $today', ({ birth, today, is_under_age }) => {
+  expect(isUnderAge(birth, Date.parse(`${today}T00:00:00+08:00`))).toBe(is_under_age);
+});
+
 const validateSender = (room: string, phone = '') =>
   toSenderStep({ unit: { building: '', stair: '', room }, name: '童新民', phone }).validate?.();
 
 it.each(cases.flats)('agrees with the service on whether $typed is several flats', ({ typed, is_several }) => {
   expect(Boolean(validateSender(typed)?.['unit'])).toBe(is_several);
+});
+
+it.each(cases.phones)('agrees with the service on whether $typed can be called', ({ typed, is_callable }) => {
+  expect(!validateSender('3-2-501', typed)?.['phone']).toBe(is_callable);
 });
 
 it.each(cases.signatures)('previews the signature $signature', (vector) => {

@@ -16,7 +16,7 @@ const MAX_LINE_CHARS: usize = 60;
 /// The maximum length of a multi-line field.
 const MAX_TEXT_CHARS: usize = 5_000;
 /// The age of majority (民法典 17). 指导规则 31 requires full legal capacity.
-const ADULT_AGE: i16 = 18;
+pub(crate) const ADULT_AGE: i16 = 18;
 /// A placeholder for the package's building when the roll has none. It is never shown.
 const NO_BUILDING: &str = "本小区";
 

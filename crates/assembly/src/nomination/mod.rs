@@ -15,6 +15,9 @@ pub mod review;
 #[cfg(test)]
 mod tests;
 
+#[cfg(test)]
+#[cfg(feature = "service")]
+pub(crate) use form::ADULT_AGE;
 pub use form::shown_building;
 pub use form::{Birth, Form, Lack, Sex, Statements};
 use jiff::civil::Date;

@@ -101,7 +101,10 @@ test('a registration survives going back, reloads and lost responses', async ({ 
   await pressMain(phone);
   await phone.getByText('请填姓名').waitFor();
   await inspect(phone, 'claim-1-errors');
-  await fillSender(phone, { ...NEWCOMER, phone: '139043' });
+  await fillSender(phone, { ...NEWCOMER, phone: '1390431778' });
+  await phone.getByText('手机号是 11 位').waitFor();
+  // Only the server knows that this number is too long for its country.
+  await fillSender(phone, { ...NEWCOMER, phone: '+861234567890123' });
   await phone.getByLabel('房产证').check();
   await inspect(phone, 'claim-2');
   await pressMain(phone);
@@ -204,6 +207,14 @@ test('a form without a code that is changed after a lost response replaces the f
   await pressMain(phone);
   await agreeAndPledge(phone);
   await phone.getByText('1962年3月').waitFor();
+
+  await phone.getByRole('button', { name: '修改 基本情况' }).click();
+  await phone.getByLabel('出生年份').fill('2015');
+  await pressMain(phone);
+  await phone.getByText('未满十八周岁').waitFor();
+  await phone.getByLabel('出生年份').fill('1962');
+  await pressMain(phone);
+  await waitForStep(phone, '请核对');
 
   await loseResponse(phone, '**/nominations/forms');
   await submitInVain(phone);

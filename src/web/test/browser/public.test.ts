@@ -208,7 +208,7 @@ test('the public page follows a poll from its draft to its cancellation', async 
     await visit('#/nominate', PHONE, async (page) => {
       await page.getByRole('button', { name: '我要报名' }).click();
       await proveOwner(page, program, { unit: { building: '3', stair: '2', room }, name, phone });
-      await fillAnswers(page, { year: '2015' });
+      await fillAnswers(page);
       // Here the one that looks at whoever holds the phone.
       expect(await cameras(page)).toEqual([['user', 'image/*'], [null, 'image/*']]);
       await page.locator('input[type=file]').first().setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: await picture(page) });
@@ -217,13 +217,7 @@ test('the public page follows a poll from its draft to its cancellation', async 
       await page.getByLabel('职业或专长').fill(String(FORM['occupation']));
       await pressMain(page);
       await agreeAndPledge(page);
-      const handIn = page.getByRole('button', { name: `以${name}的名义报名` });
-      await handIn.click();
-      // Not of age: the field's step says so, and then returns to the last one.
-      await page.waitForSelector('text=未满十八周岁');
-      await page.getByLabel('出生年份').fill('1958');
-      await pressMain(page);
-      await handIn.click();
+      await page.getByRole('button', { name: `以${name}的名义报名` }).click();
       await page.waitForSelector('text=报名收到了');
       expect(await text(page)).not.toMatch(/口令/);
       await page.getByRole('button', { name: '修改或退出' }).click();

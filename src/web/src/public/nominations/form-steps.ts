@@ -1,4 +1,6 @@
-/** The steps of the nomination form. The server checks everything else, such as the nominee's age. */
+/** The steps of the nomination form. The server checks everything else. */
+import { isUnderAge } from '../../base/age-band.ts';
+import { serviceNow } from '../../base/service.ts';
 import type { Step } from '../steps/steps.ts';
 import { STEP_TEXTS } from '../steps/words.ts';
 import { statements, type Answers } from './answers.ts';
@@ -26,6 +28,7 @@ export function listSteps(answers: Answers, asksForPhoto: boolean): [Step<StepNa
         const { year, month } = readBirth(answers.year, answers.month);
         return {
           sex: !answers.sex && STEP_TEXTS.choose,
+          birth: isUnderAge({ year, month }, serviceNow()) && STEP_TEXTS.underAge,
           'birth/year': year < EARLIEST_YEAR && TEXTS.yearWrong,
           'birth/month': (month < 1 || month > 12) && TEXTS.monthWrong,
         };

@@ -19,6 +19,11 @@ export const STEP_TEXTS = {
     'Enter only one flat, such as 3-2-501. If you have several, start with one of them',
   ),
   nameMissing: bilingual('请填姓名', 'Enter your name'),
+  phoneWrong: bilingual(
+    '号码不对。手机号是 11 位，座机请带区号，境外号码请以 + 开头',
+    'Enter an 11-digit mobile number, a landline with its area code, or + and an international number',
+  ),
+  underAge: bilingual('未满十八周岁不能报名，请核对出生年份', 'You must be at least 18. Check your year of birth'),
   takePhoto: bilingual('拍照', 'Take a photo'),
   noPhoto: bilingual('没有照片', 'No photo'),
   withoutPhoto: bilingual('先不放照片', 'Continue without a photo'),
