@@ -12,6 +12,8 @@ interface StoredPhoto {
 
 const STORE = 'photos';
 const TOUR_SUFFIX = '-tour';
+/** Safari on iOS 14.6 may never answer an open request (WebKit bug 226547). */
+const OPEN_TIMEOUT_MS = 3000;
 const inMemory = new Map<string, StoredPhoto>();
 
 function openDatabase(): Promise<IDBDatabase> {
@@ -20,10 +22,11 @@ function openDatabase(): Promise<IDBDatabase> {
     request.onupgradeneeded = () => request.result.createObjectStore(STORE);
     request.onsuccess = () => resolve(request.result);
     request.onerror = () => reject(new Error('IndexedDB is unavailable'));
+    setTimeout(() => reject(new Error('IndexedDB does not answer')), OPEN_TIMEOUT_MS);
   });
 }
 
-/** Runs one request and waits for it to commit. Returns `undefined` if storage is full or forbidden. */
+/** Runs one request and waits for it to commit. Returns `undefined` if storage is full, forbidden or stuck. */
 async function transact(run: (store: IDBObjectStore) => IDBRequest): Promise<unknown> {
   let database: IDBDatabase | undefined;
   try {
