@@ -19,3 +19,10 @@ it('holds a photo in memory if IndexedDB never answers', async () => {
   const photo = await loadPhoto(await storing);
   expect(await photo?.text()).toBe('deed');
 });
+
+it('holds a photo without Blob.arrayBuffer', async () => {
+  const file = Object.assign(new Blob(['deed']), { arrayBuffer: undefined });
+
+  const photo = await loadPhoto(await storePhoto(file));
+  expect(await photo?.text()).toBe('deed');
+});

@@ -48,7 +48,8 @@ async function transact(run: (store: IDBObjectStore) => IDBRequest): Promise<unk
 /** Returns the photo's ID. IDs start with the time, so they sort by age. */
 export async function storePhoto(file: Blob): Promise<string> {
   const id = `${Date.now()}-${Math.random().toString(36).slice(2)}${service.isTour ? TOUR_SUFFIX : ''}`;
-  const photo = { type: file.type, bytes: await file.arrayBuffer() };
+  // iPhones have `Blob.arrayBuffer` only from iOS 14.2.
+  const photo = { type: file.type, bytes: await new Response(file).arrayBuffer() };
 
   if ((await transact((store) => store.put(photo, id))) === undefined) inMemory.set(id, photo);
   return id;
