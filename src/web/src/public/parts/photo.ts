@@ -10,27 +10,55 @@ export function scaleOf(width: number, height: number, longSide: number): number
   return Math.min(1, Math.max(longSide / Math.max(width, height), legible));
 }
 
+/** Fails unless the browser can show the file as a picture. */
+export async function decodePicture(file: Blob): Promise<HTMLImageElement> {
+  const image = new Image();
+  image.src = URL.createObjectURL(file);
+  try {
+    await image.decode();
+    return image;
+  } finally {
+    URL.revokeObjectURL(image.src);
+  }
+}
+
+function createCanvas(width: number, height: number, colour: string): CanvasRenderingContext2D {
+  const brush = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d');
+  if (!brush) throw new Error('this browser has no canvas');
+
+  brush.fillStyle = colour;
+  brush.fillRect(0, 0, width, height);
+  return brush;
+}
+
+const toJpeg = ({ canvas }: CanvasRenderingContext2D): Promise<Blob | null> => new Promise((resolve) => canvas.toBlob(resolve, 'image/jpeg', 0.88));
+
+/** Against fingerprinting, some browsers return white or noise for any canvas. So check that a black square survives the trip. */
+async function isCanvasFaithful(): Promise<boolean> {
+  const side = 8;
+  const black = await toJpeg(createCanvas(side, side, '#000'));
+  if (!black) return false;
+
+  const brush = createCanvas(side, side, '#fff');
+  brush.drawImage(await decodePicture(black), 0, 0);
+  // Every fourth value is the opacity. Slight noise does a photo no harm.
+  return brush.getImageData(0, 0, side, side).data.every((value, index) => (index % 4 === 3 ? value > 224 : value < 32));
+}
+
 export async function prepared(file: Blob, longSide = LONG_SIDE): Promise<Blob> {
   if (!file.type.startsWith('image/')) return file;
-  const address = URL.createObjectURL(file);
   try {
-    const image = new Image();
-    image.src = address;
-    await image.decode();
+    if (!(await isCanvasFaithful())) return file;
+
+    const image = await decodePicture(file);
     const scale = scaleOf(image.naturalWidth, image.naturalHeight, longSide);
-    const canvas = document.createElement('canvas');
-    canvas.width = Math.max(1, Math.round(image.naturalWidth * scale));
-    canvas.height = Math.max(1, Math.round(image.naturalHeight * scale));
-    const brush = canvas.getContext('2d');
-    if (!brush) return file;
+    const width = Math.max(1, Math.round(image.naturalWidth * scale));
+    const height = Math.max(1, Math.round(image.naturalHeight * scale));
     // JPEG has no transparency, and would be black there.
-    brush.fillStyle = '#fff';
-    brush.fillRect(0, 0, canvas.width, canvas.height);
-    brush.drawImage(image, 0, 0, canvas.width, canvas.height);
-    return await new Promise((resolve) => canvas.toBlob((made) => resolve(made ?? file), 'image/jpeg', 0.88));
+    const brush = createCanvas(width, height, '#fff');
+    brush.drawImage(image, 0, 0, width, height);
+    return (await toJpeg(brush)) ?? file;
   } catch {
     return file;
-  } finally {
-    URL.revokeObjectURL(address);
   }
 }
