@@ -1,5 +1,6 @@
 /** Tests what becomes of a file between being chosen and being uploaded. */
 import { expect, it, vi } from 'vitest';
+import { useFileChoice } from '../src/public/parts/file-choice.ts';
 import { prepared } from '../src/public/parts/photo.ts';
 
 const PHOTO = new Blob(['original'], { type: 'image/jpeg' });
@@ -30,4 +31,30 @@ it('redraws a photo, unless the canvas returns white', async () => {
 
   stubBrowser({ shade: 255 });
   expect(await prepared(PHOTO)).toBe(PHOTO);
+});
+
+const DEED = '%PDF-1.4\n1 0 obj\nendobj\n%%EOF\n\0\0';
+
+/** Returns the type of the file that was taken, or the complaint. */
+async function choose(content: string, type: string, accepts: 'photos' | 'documents'): Promise<string | undefined> {
+  const choice = useFileChoice(accepts);
+  let taken: Blob | undefined;
+  await choice.choose(new Blob([content], { type }), (file) => (taken = file));
+  return taken?.type ?? choice.complaint.value?.en;
+}
+
+it.each([
+  ['a PDF without a type', DEED, '', 'application/pdf'],
+  ['a login page that is named like a PDF', '<html>请先登录</html>', 'application/pdf', 'cannot be opened'],
+  ['half a PDF', DEED.slice(0, 20), 'application/pdf', 'cannot be opened'],
+  ['a HEIC photo that is named like a JPEG', '\0\0\0\u0018ftypheic', 'image/jpeg', 'take a screenshot'],
+])('judges %s by its content', async (_name, content, type, outcome) => {
+  stubBrowser({ canDecode: false });
+  expect(await choose(content, type, 'documents')).toContain(outcome);
+});
+
+it('takes a photo without a type, but no PDF in place of a photo', async () => {
+  stubBrowser();
+  expect(await choose('photo', '', 'photos')).toBe('image/jpeg');
+  expect(await choose(DEED, 'image/jpeg', 'photos')).toContain('not a PDF');
 });

@@ -18,13 +18,14 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import '../../public/claims/claims.css';
 import { attachPhotos, cleanPhone, fileClaim, requestCode, requestPass } from '../../public/claims/claims.ts';
 import { W as CLAIM_TEXTS } from '../../public/claims/words.ts';
+import { useFileChoice } from '../../public/parts/file-choice.ts';
 import type { Kept } from '../../public/parts/kept.ts';
 import { linkTo } from '../../public/place.ts';
 import type { Community } from '../community.ts';
 import RunningVoteNote from './RunningVoteNote.vue';
 
 const { community } = defineProps<{ community: Community }>();
-const emit = defineEmits<{ made: [receipt: Kept, unsent: File[]] }>();
+const emit = defineEmits<{ made: [receipt: Kept, unsent: Blob[]] }>();
 
 const TEXTS = {
   heading: bilingual('旧号码不用了？', 'Has your number changed?'),
@@ -65,10 +66,11 @@ void session.findOwner().then((owner) => {
   }
 });
 
-const photos = shallowReactive(new Map<string, File>());
+const photos = shallowReactive(new Map<string, Blob>());
+const { complaint, choose } = useFileChoice('photos');
 function pick(kind: string, event: Event): void {
   const [file] = (event.target as HTMLInputElement).files ?? [];
-  if (file) photos.set(kind, file);
+  if (file) void choose(file, (photo) => photos.set(kind, photo));
 }
 
 const hasNoCode = ref(false);
@@ -166,6 +168,7 @@ const fileWithoutCode = (): Promise<void> => send(() => submitRequest(key));
             <AppIcon :icon="photos.has(kind) ? Check : Camera" />{{ t(photos.has(kind) ? taken : missing) }}
           </label>
         </div>
+        <p v-if="complaint" class="panel bad" role="alert">{{ t(complaint) }}</p>
       </fieldset>
       <p class="small">
         {{ t(TEXTS.checkedBy) }}<b v-if="dueDay">{{ t(TEXTS.due(dueDay)) }}</b>{{ t(sendsNotices() ? TEXTS.bySms : TEXTS.withoutSms) }}

@@ -14,10 +14,10 @@ import RunningVoteNote from './RunningVoteNote.vue';
 
 defineProps<{ community: Community; subpath: string }>();
 const kept = useKept('phone');
-const unsent = shallowRef<readonly File[]>([]);
+const unsent = shallowRef<readonly Blob[]>([]);
 useHead(() => ({ title: CLAIM_TEXTS.phoneTitle }));
 
-function showClaim(made: Kept, photos: File[]): void {
+function showClaim(made: Kept, photos: Blob[]): void {
   kept.value = made;
   unsent.value = photos;
 }

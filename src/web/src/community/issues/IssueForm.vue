@@ -19,7 +19,7 @@ import { t } from '../../i18n/index.ts';
 import { beginStatement, describeWhatFollows, sendAs, useSender } from '../../public/objections/sender.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { W as OBJECTION_TEXTS } from '../../public/objections/words.ts';
-import { prepared } from '../../public/parts/photo.ts';
+import { useFileChoice } from '../../public/parts/file-choice.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
 import type { PersonalDetail } from './issue.ts';
 import { rememberMyIssue } from './my-issues.ts';
@@ -39,9 +39,10 @@ const sharedDetails = ref<PersonalDetail[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
 
 /** The photos that are not uploaded yet. */
-const photos = shallowRef<readonly { file: File; url: string }[]>([]);
-const addPhoto = (file: File): void =>
-  void (photos.value = [...photos.value, { file, url: URL.createObjectURL(file) }]);
+const photos = shallowRef<readonly { file: Blob; url: string }[]>([]);
+const { isChecking, complaint, choose } = useFileChoice('photos');
+const addPhoto = (picked: File): Promise<void> =>
+  choose(picked, (file) => (photos.value = [...photos.value, { file, url: URL.createObjectURL(file) }]));
 function removePhoto(url: string): void {
   URL.revokeObjectURL(url);
   photos.value = photos.value.filter((photo) => photo.url !== url);
@@ -72,7 +73,7 @@ const submit = (): Promise<void> =>
     const { number, secret } = createdIssue.value ?? (await createIssue());
     for (const { file, url } of photos.value) {
       await fetchJson(`${path}/${number}/photos`, {
-        ...toUpload(await prepared(file)),
+        ...toUpload(file),
         headers: { 'Yepiao-Secret': secret },
       });
       removePhoto(url);
@@ -136,6 +137,7 @@ async function remindOrSubmit(): Promise<void> {
             <button type="button" class="quiet" @click="removePhoto(url)">{{ t(TEXTS.removePhoto) }}</button>
           </li>
         </ul>
+        <p v-if="complaint" class="panel bad" role="alert">{{ t(complaint) }}</p>
         <PhotoPick v-if="photos.length < MAX_PHOTOS" camera="environment" @picked="addPhoto" />
       </fieldset>
       <SharedDetailsField v-if="!list" v-model="sharedDetails" />
@@ -143,7 +145,7 @@ async function remindOrSubmit(): Promise<void> {
       <PrivacyNote />
       <FormProblem :problem="problem" />
       <div class="foot">
-        <button type="submit" class="button main" :disabled="sending">
+        <button type="submit" class="button main" :disabled="sending || isChecking">
           {{ t(sending ? OBJECTION_TEXTS.sending : sender.owner ? sendAs(sender.owner.name) : TEXTS.sendIssue) }}
         </button>
       </div>

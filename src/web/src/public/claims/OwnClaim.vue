@@ -12,9 +12,9 @@ import { useQuery } from '../../base/query.ts';
 import { hasSms, sendsNotices, service } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
+import { useFileChoice } from '../parts/file-choice.ts';
 import FormReceipt from '../parts/FormReceipt.vue';
 import { withSecret, type Kept } from '../parts/kept.ts';
-import { prepared } from '../parts/photo.ts';
 import PhotoPick from '../parts/PhotoPick.vue';
 import './claims.css';
 import { attachFile, attachPhotos, MAX_FILES, toClaimRoute } from './claims.ts';
@@ -27,7 +27,7 @@ const { kept, unsent } = defineProps<{
   /** The community's id, if a receipt is to be shown. */
   receiptScope?: string | undefined;
   /** Photos that were selected in the form but failed to upload. */
-  unsent?: readonly File[];
+  unsent?: readonly Blob[];
   /** A link for finding the request again by SMS code. Omitted if the user does not need it. */
   findLink?: string | undefined;
   /**
@@ -63,12 +63,15 @@ const retry = (): Promise<void> =>
     if (outcome.reason) throw outcome.reason;
   });
 
-const add = (file: File): Promise<void> =>
+const upload = (file: Blob): Promise<void> =>
   send(async () => {
-    await attachFile(kept, await prepared(file));
+    await attachFile(kept, file);
     addedCount.value += 1;
     await query.again();
   });
+
+const { isChecking, complaint, choose } = useFileChoice('documents');
+const add = (file: File): Promise<void> => choose(file, upload);
 
 const remove = (id: string): Promise<void> =>
   send(async () => {
@@ -142,7 +145,14 @@ const withdraw = (): Promise<void> =>
             </button>
           </li>
         </ul>
-        <PhotoPick v-if="value.files.length < MAX_FILES" camera="environment" papers :busy="sending" @picked="add" />
+        <p v-if="complaint" class="panel bad" role="alert">{{ t(complaint) }}</p>
+        <PhotoPick
+          v-if="value.files.length < MAX_FILES"
+          camera="environment"
+          papers
+          :busy="sending || isChecking"
+          @picked="add"
+        />
         <UploadQueueNote v-if="sending" />
         <FormProblem :problem="problem" />
         <p v-if="eraseLink" class="claim-links small">

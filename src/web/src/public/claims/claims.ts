@@ -5,7 +5,6 @@ import { useSession } from '../../base/identity/session.ts';
 import { asRefused, type Schema } from '../../base/query.ts';
 import { toUpload } from '../../base/upload-queue.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
-import { prepared } from '../parts/photo.ts';
 
 export const MAX_FILES = 6;
 
@@ -51,11 +50,11 @@ export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> 
   fetchJson(`${toClaimRoute(kept)}/files`, { ...toUpload(file), headers: withSecret(kept) });
 
 /** Uploads every photo, even after a failure. Returns the photos that failed and the last error. */
-export async function attachPhotos(kept: Kept, photos: readonly File[]): Promise<{ unsent: File[]; reason?: Refused }> {
-  const outcome: { unsent: File[]; reason?: Refused } = { unsent: [] };
+export async function attachPhotos(kept: Kept, photos: readonly Blob[]): Promise<{ unsent: Blob[]; reason?: Refused }> {
+  const outcome: { unsent: Blob[]; reason?: Refused } = { unsent: [] };
   for (const photo of photos) {
     try {
-      await attachFile(kept, await prepared(photo));
+      await attachFile(kept, photo);
     } catch (reason) {
       outcome.unsent.push(photo);
       outcome.reason = asRefused(reason);

@@ -45,10 +45,14 @@ async function isCanvasFaithful(): Promise<boolean> {
   return brush.getImageData(0, 0, side, side).data.every((value, index) => (index % 4 === 3 ? value > 224 : value < 32));
 }
 
+/** A file's name and type say little: chat apps drop them, and a download may have saved a login page instead. */
+export const readHead = (file: Blob): Promise<string> => new Response(file.slice(0, 12)).text();
+export const isPdf = async (file: Blob): Promise<boolean> => (await readHead(file)).startsWith('%PDF-');
+
 export async function prepared(file: Blob, longSide = LONG_SIDE): Promise<Blob> {
-  if (!file.type.startsWith('image/')) return file;
   try {
-    if (!(await isCanvasFaithful())) return file;
+    // Safari would draw the first page of a PDF, and lose the others.
+    if ((await isPdf(file)) || !(await isCanvasFaithful())) return file;
 
     const image = await decodePicture(file);
     const scale = scaleOf(image.naturalWidth, image.naturalHeight, longSide);
