@@ -176,6 +176,30 @@ test('a registration survives going back, reloads and lost responses', async ({ 
   });
 });
 
+async function registerWithPhotos(phone: Page, count: number): Promise<void> {
+  await goTo(phone, '#/claims');
+  await fillSender(phone, { ...NEWCOMER, phone: '13904317788' });
+  await phone.getByLabel('房产证').check();
+  await pressMain(phone);
+
+  for (let added = 0; added < count; added += 1) await addPhoto(phone);
+  await pressMain(phone);
+  await phone.getByRole('button', { name: '提交登记' }).click();
+}
+
+async function expectStoredPhotos(phone: Page, count: number): Promise<void> {
+  await phone.getByRole('button', { name: '查看或撤回' }).click();
+  await expect(phone.getByRole('button', { name: /^删除/ })).toHaveCount(count);
+}
+
+test('leaving out a photo whose response was lost does not lose the next one', async ({ phone }) => {
+  await loseResponse(phone, '**/claims/*/files');
+  await registerWithPhotos(phone, 2);
+  await phone.getByRole('button', { name: '这张不传了' }).click();
+
+  await expectStoredPhotos(phone, 2);
+});
+
 test('a correction from the community page starts with what is wrong', async ({ phone, stage }) => {
   await phone.goto(`${stage.program.url}/e/${stage.community}#/register/correct`);
   await phone.getByLabel('哪里不对').fill('面积应为 89.56');

@@ -55,6 +55,35 @@ async function holdMeeting({ chair, path }: Estate, id: string): Promise<void> {
 
 test.use({ serveOptions: SPRING });
 
+test('a photo that fails does not hold back the next one', async ({ browser, startProgram }) => {
+  const program = await startProgram();
+  const estate = await Estate.create(program);
+  const { name, phone } = estate.findOwner('3', '601');
+  const { page, context } = await open(browser, `${program.url}${estate.page}#/issues/new`);
+
+  await page.getByLabel('什么事').fill('卧室顶上一下雨就滴水。');
+  await page.getByLabel('拍照').setInputFiles({ ...SCAN, buffer: Buffer.from('not a picture') });
+  await page.getByText('这个文件打不开').waitFor();
+  for (const position of [1, 2]) {
+    await page.getByLabel('拍照').setInputFiles(SCAN);
+    await page.getByRole('img', { name: `照片 ${position}` }).waitFor();
+  }
+  await page.getByLabel('您的姓名').fill(name);
+  await page.getByLabel('您家的房号').fill('3-1-601');
+  await page.getByLabel('怎么联系您').fill(phone);
+  await page.getByRole('checkbox', { name: '房号' }).check();
+
+  let uploads = 0;
+  await page.route('**/issues/*/photos', (route) => {
+    uploads += 1;
+    return uploads === 1 ? route.abort() : route.fallback();
+  });
+  await page.getByRole('button', { name: '提交' }).click();
+  await page.getByText('有照片没有传上去').waitFor();
+  expect(uploads).toBe(2);
+  await context.close();
+});
+
 for (const engine of ENGINES) {
   test(`an owner reports a leak and receives a reply (${engine})`, async ({ browser, startProgram }) => {
     const program = await startProgram({ engine });

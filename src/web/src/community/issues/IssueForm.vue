@@ -21,6 +21,7 @@ import StatementFields from '../../public/objections/StatementFields.vue';
 import { W as OBJECTION_TEXTS } from '../../public/objections/words.ts';
 import { useFileChoice } from '../../public/parts/file-choice.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
+import { uploadEach } from '../../public/parts/upload-each.ts';
 import type { PersonalDetail } from './issue.ts';
 import { rememberMyIssue } from './my-issues.ts';
 import SharedDetailsField from './SharedDetailsField.vue';
@@ -71,13 +72,11 @@ async function createIssue(): Promise<Schema<'RaisedIssue'>> {
 const submit = (): Promise<void> =>
   send(async () => {
     const { number, secret } = createdIssue.value ?? (await createIssue());
-    for (const { file, url } of photos.value) {
-      await fetchJson(`${path}/${number}/photos`, {
-        ...toUpload(file),
-        headers: { 'Yepiao-Secret': secret },
-      });
+    const { reason } = await uploadEach(photos.value, async ({ file, url }) => {
+      await fetchJson(`${path}/${number}/photos`, { ...toUpload(file), headers: { 'Yepiao-Secret': secret } });
       removePhoto(url);
-    }
+    });
+    if (reason) throw reason;
   });
 
 const isReminderShown = ref(false);

@@ -104,7 +104,10 @@ export const TEXTS = {
   ),
   sendingPhotos: bilingual('正在传照片，请先不要关掉这一页…', 'The photos are being sent; please keep this page open…'),
   seeProgress: bilingual('看进展', 'See its progress'),
-  photoFailed: bilingual('问题已经收到，但照片没有传上去。', 'Your issue was received, but a photo failed to upload.'),
+  photoFailed: bilingual(
+    '问题已经收到，但有照片没有传上去。',
+    'Your issue was received, but a photo failed to upload.',
+  ),
   retryPhotos: bilingual('再传一次照片', 'Send the photos again'),
   sendIssue: bilingual('提交', 'Send'),
 } satisfies Record<string, Bilingual>;

@@ -41,11 +41,8 @@ watch(
   (state) => state !== 'open' && showStatus(),
 );
 
-/** The server stores every upload, so check first whether only the response to an earlier attempt was lost. */
-async function upload(photo: Blob, position: number): Promise<void> {
-  const { files } = await loadClaim();
-  if (files.length <= position) await attachFile(kept, photo);
-}
+const upload = (photo: Blob): Promise<unknown> => attachFile(kept, photo);
+const countStored = async (): Promise<number> => (await loadClaim()).files.length;
 
 /** Nothing in the demo is secret, so it must not press visitors for their documents. */
 const lacksPhotos = computed<boolean>(() => sent.uploadedCount === 0 && !service.demo);
@@ -57,7 +54,13 @@ useHead(() => ({ title: CLAIM_TEXTS.title, isEnd: true }));
 </script>
 
 <template>
-  <PhotoUpload v-if="sent.unsentPhotos" :sent="sent" :upload="upload" @change="emit('change', $event)" />
+  <PhotoUpload
+    v-if="sent.unsentPhotos"
+    :sent="sent"
+    :upload="upload"
+    :count-stored="countStored"
+    @change="emit('change', $event)"
+  />
   <template v-else>
     <ReceiptTicket :heading="TEXTS.heading" :sent="sent" />
     <template v-if="lacksPhotos">

@@ -1,10 +1,11 @@
 /** API calls for owner registrations and phone number changes. */
-import { fetchJson, type Refused } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import type { Form } from '../../base/form.ts';
 import { useSession } from '../../base/identity/session.ts';
-import { asRefused, type Schema } from '../../base/query.ts';
+import type { Schema } from '../../base/query.ts';
 import { toUpload } from '../../base/upload-queue.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
+import { uploadEach, type UploadOutcome } from '../parts/upload-each.ts';
 
 export const MAX_FILES = 6;
 
@@ -49,16 +50,5 @@ export const toClaimRoute = ({ number }: Kept) => `claims/${encodeURIComponent(n
 export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> =>
   fetchJson(`${toClaimRoute(kept)}/files`, { ...toUpload(file), headers: withSecret(kept) });
 
-/** Uploads every photo, even after a failure. Returns the photos that failed and the last error. */
-export async function attachPhotos(kept: Kept, photos: readonly Blob[]): Promise<{ unsent: Blob[]; reason?: Refused }> {
-  const outcome: { unsent: Blob[]; reason?: Refused } = { unsent: [] };
-  for (const photo of photos) {
-    try {
-      await attachFile(kept, photo);
-    } catch (reason) {
-      outcome.unsent.push(photo);
-      outcome.reason = asRefused(reason);
-    }
-  }
-  return outcome;
-}
+export const attachPhotos = (kept: Kept, photos: readonly Blob[]): Promise<UploadOutcome<Blob>> =>
+  uploadEach(photos, (photo) => attachFile(kept, photo));

@@ -9,10 +9,11 @@ import FocusedHeading from '../parts/FocusedHeading.vue';
 import { splitIds } from './held-photos.ts';
 import type { SentForm } from './sent.ts';
 
-const { sent, upload } = defineProps<{
+const { sent, upload, countStored } = defineProps<{
   sent: SentForm;
-  /** Must be safe to repeat. `position` is the number of photos that were uploaded before this one. */
-  upload: (photo: Blob, position: number) => Promise<unknown>;
+  upload: (photo: Blob) => Promise<unknown>;
+  /** Asks the server how many photos it has. Needed unless `upload` is safe to repeat. */
+  countStored?: () => Promise<number>;
 }>();
 const emit = defineEmits<{ change: [SentForm] }>();
 
@@ -27,11 +28,25 @@ const TEXTS = {
 
 const { problem, send } = useForm();
 const queue = splitIds(sent.unsentPhotos);
-let { uploadedCount } = sent;
+let { uploadedCount, isCountInDoubt } = sent;
+
+const saveProgress = (): void =>
+  emit('change', { ...sent, unsentPhotos: queue.join(' '), uploadedCount, isCountInDoubt });
 
 function dropFirst(): void {
   void deletePhoto(queue.shift() ?? '');
-  emit('change', { ...sent, unsentPhotos: queue.join(' '), uploadedCount });
+  saveProgress();
+}
+
+/** Whether the first photo of the queue is on the server, because only the response to an earlier attempt was lost. */
+async function hasArrived(): Promise<boolean> {
+  const storedCount = (await countStored?.()) ?? uploadedCount;
+  if (isCountInDoubt) {
+    uploadedCount = storedCount;
+    isCountInDoubt = false;
+    saveProgress();
+  }
+  return storedCount > uploadedCount;
 }
 
 const uploadAll = (): Promise<void> =>
@@ -39,7 +54,7 @@ const uploadAll = (): Promise<void> =>
     for (const id of [...queue]) {
       const photo = await loadPhoto(id);
       if (photo) {
-        await upload(photo, uploadedCount);
+        if (!(await hasArrived())) await upload(photo);
         uploadedCount += 1;
       }
       dropFirst();
@@ -47,6 +62,7 @@ const uploadAll = (): Promise<void> =>
   });
 
 function skip(): void {
+  isCountInDoubt = true;
   dropFirst();
   void uploadAll();
 }

@@ -9,6 +9,8 @@ export interface SentForm {
   readonly unsentPhotos: string;
   /** How many photos have been uploaded. */
   readonly uploadedCount: number;
+  /** Set after a photo was left out. It may have arrived all the same, so `uploadedCount` may be too low. */
+  readonly isCountInDoubt: boolean;
   /** Whether the sender can find the form again with an SMS code. */
   readonly getsSms: boolean;
   /** False once the sender has moved on from the receipt to the form's status. */
@@ -16,7 +18,8 @@ export interface SentForm {
 }
 
 export function toSentForm(number: string, name: string, photos: readonly string[], getsSms: boolean): SentForm {
-  return { number, name, unsentPhotos: photos.join(' '), uploadedCount: 0, getsSms, showsReceipt: true };
+  const unsentPhotos = photos.join(' ');
+  return { number, name, unsentPhotos, uploadedCount: 0, isCountInDoubt: false, getsSms, showsReceipt: true };
 }
 
 export function useSent(part: string): WritableComputedRef<SentForm | undefined> {
