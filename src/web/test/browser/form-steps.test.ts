@@ -200,6 +200,31 @@ test('leaving out a photo whose response was lost does not lose the next one', a
   await expectStoredPhotos(phone, 2);
 });
 
+test('a photo that failed is sent when the form is opened in a new tab', async ({ phone }) => {
+  await phone.route('**/claims/*/files', (route) => route.abort());
+  await registerWithPhotos(phone, 1);
+  await waitForStep(phone, '表收到了，照片没传上去');
+
+  const reopened = await phone.context().newPage();
+  await reopened.goto(phone.url());
+  await expectStoredPhotos(reopened, 1);
+
+  const saved = await reopened.evaluate(() => JSON.stringify({ ...localStorage }));
+  expect(saved).not.toMatch(new RegExp(`secret|${NEWCOMER.name}`));
+});
+
+test('the page says so if a photo was lost before it was sent', async ({ phone }) => {
+  await phone.evaluate(() => Object.defineProperty(window, 'indexedDB', { value: undefined }));
+  await phone.route('**/claims/*/files', (route) => route.abort());
+  await registerWithPhotos(phone, 1);
+  await waitForStep(phone, '表收到了，照片没传上去');
+
+  await phone.reload();
+  await phone.getByText('有一张照片没能保存下来').waitFor();
+  await pressMain(phone);
+  await phone.getByText('还没有照片').waitFor();
+});
+
 test('a correction from the community page starts with what is wrong', async ({ phone, stage }) => {
   await phone.goto(`${stage.program.url}/e/${stage.community}#/register/correct`);
   await phone.getByLabel('哪里不对').fill('面积应为 89.56');

@@ -17,7 +17,6 @@ import type { Schema } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
-import { saveReceipt } from '../parts/receipts.ts';
 import AnswerRow from '../steps/AnswerRow.vue';
 import { useFileOnce } from '../steps/file-once.ts';
 import { useHeldPhotos } from '../steps/held-photos.ts';
@@ -64,7 +63,6 @@ async function submit(): Promise<void> {
   const kept = await fileOnce({ unit: fields.unit, name, phone, basis: fields.basis, ...(note && { note }) });
 
   const getsSms = hasSms() && isMainlandMobile(phone);
-  if (!getsSms) saveReceipt(community, kept);
   forgetFields();
   emit('sent', kept, toSentForm(kept.number, name, photos.release(), getsSms));
 }

@@ -7,6 +7,7 @@ import { hasSms } from '../../base/service.ts';
 import { COMMON_TEXTS } from '../../base/words.ts';
 import { t } from '../../i18n/index.ts';
 import { useKept, type Kept } from '../parts/kept.ts';
+import { listReceipts, removeReceipt, saveReceipt } from '../parts/receipts.ts';
 import SavedReceipts from '../parts/SavedReceipts.vue';
 import { linkTo } from '../place.ts';
 import { useSent, type SentForm } from '../steps/sent.ts';
@@ -54,9 +55,23 @@ if (wantedNumber) {
     });
 }
 
+// Resume an upload whose tab was closed.
+if (!isFinding && !kept.value && sent.value?.unsentPhotos) {
+  kept.value = listReceipts(community).find(({ number }) => number === sent.value?.number);
+}
+
+/** The phone may be borrowed, so it saves the receipt of an owner who gets SMS codes only until the photos are sent. */
+const mustSaveReceipt = ({ getsSms, unsentPhotos }: SentForm): boolean => !getsSms || unsentPhotos !== '';
+
 function showReceipt(receipt: Kept, form: SentForm): void {
+  if (mustSaveReceipt(form)) saveReceipt(community, receipt);
   sent.value = form;
   kept.value = receipt;
+}
+
+function updateReceipt(form: SentForm): void {
+  if (kept.value && !mustSaveReceipt(form)) removeReceipt(community, kept.value.secret);
+  sent.value = form;
 }
 
 function startOver(): void {
@@ -73,7 +88,7 @@ useHead(() => ({ title: TEXTS.title }));
     :community="community"
     :kept="kept"
     :sent="justSent"
-    @change="sent = $event"
+    @change="updateReceipt"
   />
   <OwnClaim
     v-else-if="opened"
