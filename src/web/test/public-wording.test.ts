@@ -129,11 +129,10 @@ it.each([
   expect(page.includes('自己用手机投')).toBe(isListed);
 });
 
-it('nominees are not asked to show their ID before staff can record the check', async () => {
+it('nominees can show their ID while the roll is still on display', async () => {
   const { describeProgress } = await import('../src/public/nominations/progress.ts');
-  const ends = '2099-03-10T00:00:00+08:00';
-  const poll = { ...POLL, state: 'roll_published', nomination_ends: ends, periods: [{ period: 'roll', ends }] };
+  const poll = { ...POLL, state: 'roll_published', nomination_ends: '2099-03-10T00:00:00+08:00' };
   const form = { standing: 'in_review', id_checks_needed: 2 } as Parameters<typeof describeProgress>[0];
 
-  expect(describeProgress(form, poll as unknown as Poll).advice?.zh).toMatch(/^从2099年3月10日起/);
+  expect(describeProgress(form, poll as unknown as Poll).advice?.zh).toMatch(/^请在.*3月9日.*以前/);
 });

@@ -182,6 +182,33 @@ fn early_forms_are_held_until_nominations_open(server: &Server) {
     try_send(&election, "102", "李四").problem(409, "nomination_closed");
 }
 
+fn ids_can_be_checked_before_reviews_begin(server: &Server) {
+    let election = Election::with_published_roll(server, &roll());
+    let check_id = |member: usize, nominee: &Nominee| {
+        election.does(&election.members[member], nominee, "identify", &json!({}))
+    };
+    let on_paper = enter_paper_form(&election, &election.chair, "101", "张三");
+    let online = send(&election, "107", "孙七");
+    let unseen = send(&election, "102", "李四");
+
+    check_id(0, &on_paper).ok(200);
+    check_id(0, &online).ok(200);
+    check_id(0, &online).problem(409, "identified_already");
+    assert_eq!(online.sees(server)["id_checks_needed"], 1);
+    check_id(1, &online).ok(200);
+    check_id(0, &send(&election, "999", "张三")).problem(422, "nominee_mismatch");
+
+    // Neither nominee has to come again.
+    election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
+    election.accept(&on_paper);
+    election.accept(&online);
+    publish(&election);
+    assert_eq!(election.names(), ["孙七", "张三"]);
+
+    election.step("cancel", &json!({ "reason": "改期" })).ok(200);
+    check_id(0, &unseen).problem(409, "nomination_closed");
+}
+
 fn excluded_forms_are_counted_publicly_and_can_still_be_reviewed(server: &Server) {
     let election = Election::nominating(server);
     accept_twice(&election, &send(&election, "107", "孙七"));
@@ -361,6 +388,7 @@ fn the_list_of_nominations_points_to_the_forms_that_are_waiting(server: &Server)
 }
 
 stories!(
+    ids_can_be_checked_before_reviews_begin,
     the_list_of_nominations_points_to_the_forms_that_are_waiting,
     a_form_may_give_a_landline_or_a_number_abroad,
     a_rejected_forgery_does_not_block_the_owners_paper_form,

@@ -73,13 +73,19 @@ test('owners register and stand for election without SMS', async ({ browser, pro
 
     const early = await openConsole(stage.chair);
     await early.page.getByRole('link', { name: '丁建国' }).click();
-    await early.page.getByText('现在还不能记下看过证件').waitFor();
+    await early.page.getByRole('button', { name: '我看过本人和证件' }).click();
+    await early.page.getByText('看过证件的：').waitFor();
+    await expect(early.page.getByRole('button', { name: '我看过本人和证件' })).toHaveCount(0);
     await early.close();
+
+    await openNewTab('#/nominate');
+    await phone.getByRole('button', { name: number }).click();
+    await phone.getByText('一位工作人员核对过了').waitFor();
 
     await stage.waitFor('roll');
     await stage.step('open-nomination', {});
 
-    for (const [index, progress] of ['一位工作人员核对过了', '审查通过'].entries()) {
+    for (const [index, progress] of ['正在审查', '审查通过'].entries()) {
       const { page, complaints, close } = await openConsole(stage.members[index]!);
       await acceptForms(page, 6);
       expect(complaints).toEqual([]);

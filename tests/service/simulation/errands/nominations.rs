@@ -86,6 +86,7 @@ fn dismiss_form(scene: &Scene<'_>) -> Option<()> {
 
     let nomination = scene.poll_as(Member).child("/nominations", &receipt["id"]);
     nomination.looked_up().post("/dismiss", &json!({ "reason": "本人没有来核对" }));
+    nomination.by(OtherMember).looked_up().post("/identify", &json!({}));
     own.post_empty("/withdraw")?;
     Some(())
 }

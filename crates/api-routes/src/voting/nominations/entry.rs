@@ -130,6 +130,7 @@ fn record_nomination(
 /// Record that a staff member checked the nominee's identity document.
 ///
 /// If the nominee was not verified by an SMS code, two staff members have to record this check.
+/// They can do so before reviews begin. The first check turns an unchecked form into a nomination.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify",

@@ -269,7 +269,7 @@ struct NominationPage {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     count: Option<usize>,
-    /// How many forms that were sent without a code are waiting for their first review. They are
+    /// How many forms that were sent without a code are waiting for their first ID check. They are
     /// not among the `items`, and the filters do not apply to them.
     unchecked_forms: i64,
     /// The path at which those forms are listed.
@@ -342,7 +342,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List a poll's nominations.
 ///
-/// A form that was sent without an SMS code appears here only after its first review. Until then,
+/// A form that was sent without an SMS code appears here only after its first ID check. Until then,
 /// it is counted in `unchecked_forms` and listed by `GET …/nominations/forms`.
 ///
 /// The list contains no personal data unless names are requested. Only the preparatory group and

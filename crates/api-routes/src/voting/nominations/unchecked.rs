@@ -129,7 +129,7 @@ pub(super) fn routes(router: &mut Router) {
 /// identity document to two reviewers. The secret lets them read, change and withdraw the form like
 /// any other nomination.
 ///
-/// Until its first review, staff find the form with `GET …/nominations/forms`.
+/// Until its first ID check, staff find the form with `GET …/nominations/forms`.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/nominations/forms",
@@ -159,8 +159,8 @@ async fn submit_form(
 
 /// List the forms whose senders have not been checked.
 ///
-/// Open and review a form like a nomination. Its first review moves it to the list of nominations.
-/// Access to the names is recorded in the audit log.
+/// Open and review a form like a nomination. Its first review or ID check moves it to the list of
+/// nominations. Access to the names is recorded in the audit log.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/forms",

@@ -97,7 +97,7 @@ pub(super) fn classify_form(
 }
 
 /// Turns a form into a nomination, which keeps its number, secret and photo. The caller saves it
-/// together with the first review.
+/// together with the first ID check.
 pub(super) fn admit(
     ctx: &mut Context<'_>,
     poll: &Poll,

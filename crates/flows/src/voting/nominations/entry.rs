@@ -15,11 +15,13 @@ use crate::base::fields;
 use crate::base::files::SanitisedFile;
 use crate::owners::rolls;
 use crate::owners::rolls::version::NamedHolder;
+use crate::voting::nominations::admission::admit;
 use crate::voting::nominations::duplicates::withdraw_superseded;
 use crate::voting::nominations::offices::{RollPerson, find_staff, is_nominee};
 use crate::voting::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, NomineeNames, StoredNomination,
     build_circumstances, check_nominations_open, convert_refusal, is_on_roll, load,
+    phase_for_nominees,
 };
 use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
@@ -142,7 +144,7 @@ pub fn record_nomination(
     Ok(created)
 }
 
-/// Like [`lock_nomination_or_form`], but refuses an unchecked form, which staff can only review or dismiss.
+/// Like [`lock_nomination_or_form`], but refuses a form whose sender no reviewer has seen.
 pub(super) fn lock(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -202,6 +204,8 @@ pub fn check_unchanged(
 
 /// Records that a staff member checked the nominee's identity document. For a recommendation, it
 /// also records the nominee's written consent: `signed` is the form that the nominee signed.
+///
+/// An unchecked form becomes a nomination, so the check counts only for the owner whom it names now.
 pub fn record_id_check(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -210,7 +214,13 @@ pub fn record_id_check(
     version: i64,
     signed: Option<&FormInput>,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
+    if stored.is_unchecked_form() {
+        let phase = phase_for_nominees(&poll);
+        stored.content()?.nomination.check_editable(phase).map_err(convert_refusal)?;
+        admit(ctx, &poll, &mut stored)?;
+    }
+
     let mut content = stored.content()?;
     let account_id = &access.caller().account;
     if content.identified.by_document.contains(account_id) {

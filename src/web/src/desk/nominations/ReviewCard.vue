@@ -11,6 +11,7 @@ import { staffNames } from '../roll/staff.ts';
 import { session } from '../session.ts';
 import ConsentPart from './ConsentPart.vue';
 import DoubtPart from './DoubtPart.vue';
+import IdCheckForm from './IdCheckForm.vue';
 import IdentityPart from './IdentityPart.vue';
 import MoreMenu from './MoreMenu.vue';
 import { acceptsChanges, type Election } from './nominations.ts';
@@ -140,6 +141,7 @@ async function finishReview(): Promise<void> {
           :return-to="returnTo"
           @stale="reload"
         />
+        <IdCheckForm v-else-if="state === 'id_check'" :path="path" :version="version" :reload="reload" />
         <ReviewStatus
           v-else
           :place="path"

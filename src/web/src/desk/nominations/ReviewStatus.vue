@@ -15,14 +15,14 @@ import { formatNominationStatus, TEXTS } from './words.ts';
 
 const { state, details } = defineProps<{
   place: Place;
-  state: Exclude<ReviewState, 'mine'>;
+  state: Exclude<ReviewState, 'mine' | 'id_check'>;
   details: NominationDetails;
   reviews: readonly Schema<'ReviewMade'>[];
   names: Names | undefined;
   next: string | undefined;
 }>();
 
-const SUMMARIES: Readonly<Record<Exclude<ReviewState, 'mine' | 'decided'>, Bilingual>> = {
+const SUMMARIES: Readonly<Record<Exclude<ReviewState, 'mine' | 'id_check' | 'decided'>, Bilingual>> = {
   awaits_consent: TEXTS.reviewAfterConsent,
   blocked: TEXTS.blocked,
   too_early: TEXTS.reviewLater,

@@ -9,6 +9,8 @@ export type ReviewState =
   | 'blocked'
   | 'decided'
   | 'too_early'
+  /** Reviews have not begun, but the user can already check the nominee's ID. */
+  | 'id_check'
   /** The user has another role, or reviews have ended. */
   | 'read_only'
   | 'given'
@@ -29,7 +31,10 @@ export function findReviewState(
   if (!formState && nomination.standing !== 'in_review')
     return nomination.standing === 'awaits_consent' ? 'awaits_consent' : 'decided';
 
-  if (poll.state === 'roll_published') return 'too_early';
+  if (poll.state === 'roll_published') {
+    const canCheckId = reviewer && nominee && !isIdentified(nominee) && !nominee.identified_by.includes(reviewer);
+    return canCheckId ? 'id_check' : 'too_early';
+  }
   if (!reviewer || !isReviewPeriod(poll)) return 'read_only';
   if (nominee?.reviews.some(({ by }) => by === reviewer)) return nominee.reviews.length > 1 ? 'split' : 'given';
 

@@ -20,10 +20,8 @@ export const TEXTS = {
       `Owners can stand once the roll is published. After its display period, the ${chair.en} starts the reviews under “Progress”.`,
     ),
   ),
-  reviewLater: bilingual(
-    '名册公示期满后才能审查。现在还不能记下看过证件，请和本人约好，到时带身份证来。',
-    'Reviews begin after the roll’s display period. ID checks cannot be recorded before then, so arrange for the person to bring their ID once reviews begin.',
-  ),
+  reviewLater: bilingual('名册公示期满后才能审查。', 'Reviews begin after the roll’s display period.'),
+  recordIdCheck: bilingual('记下：我看过本人和证件', 'I saw the person and their ID'),
   toTimeline: bilingual('去“进度”', 'Go to “Progress”'),
   nobody: bilingual(
     '还没有人报名。业主可以在公开页上报名，也可以交纸质报名表。',

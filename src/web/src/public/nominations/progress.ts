@@ -1,5 +1,5 @@
 /** Tells nominees the status of their form and what to do next. */
-import { day, deadline, short } from '../../base/figures.ts';
+import { deadline, short } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
@@ -41,18 +41,6 @@ const CANCELLED: Progress = {
   ),
 };
 
-/** Staff can record a check only after the roll's display, which may end on the last day for nominations. */
-function describeLaterChecks({ periods }: Poll, needed: number): Progress {
-  const ends = periods.find(({ period }) => period === 'roll')?.ends;
-  const from = ends ? day(ends) : bilingual('名册公示期满', 'the end of the roll’s display');
-  const staff = needed === 1 ? bilingual('另一位', 'a second staff member') : bilingual('两位', 'two staff members');
-  const advice = bilingual(
-    `从${from.zh}起，请带身份证找${staff.zh}工作人员核对，报上回执编号。当天就可能公布候选人，请先和工作人员约好。不核对，不能当候选人。`,
-    `From ${from.en}, show your ID card and receipt number to ${staff.en}. Arrange this in advance, because the candidates may be published that day. You cannot stand otherwise.`,
-  );
-  return { ...NEEDS_ONE_CHECK, advice };
-}
-
 /** Asks only for the receipt's number, because its QR code would let staff withdraw the form. */
 function describeTwoChecks({ nomination_ends: end }: Poll): Progress {
   const due =
@@ -81,7 +69,6 @@ export function describeProgress(own: Status, poll: Poll): Progress {
   if (own.standing !== 'in_review') return plain;
   if (state === 'cancelled') return own.is_unchecked_form ? CANCELLED : plain;
   if (own.is_unchecked_form && state !== 'roll_published' && state !== 'nominating') return LEFT_OUT;
-  if (own.id_checks_needed > 0 && state === 'roll_published') return describeLaterChecks(poll, own.id_checks_needed);
   if (own.id_checks_needed > 0) return own.id_checks_needed === 1 ? NEEDS_ONE_CHECK : describeTwoChecks(poll);
 
   return state === 'roll_published' ? WAITING : plain;

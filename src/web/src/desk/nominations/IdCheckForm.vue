@@ -1,0 +1,25 @@
+<script setup lang="ts">
+/** Records an ID check before reviews begin, so that the nominee need not come again. Later, the review records it. */
+import { useForm } from '../../base/form.ts';
+import { t } from '../../i18n/index.ts';
+import ChangeProblem from './ChangeProblem.vue';
+import { sendIdentity, type NominationPath } from './requests.ts';
+import { TEXTS } from './words.ts';
+
+const { path, version, reload } = defineProps<{ path: NominationPath; version: string; reload: () => Promise<void> }>();
+const { sending, problem, send } = useForm();
+
+const record = (): Promise<void> =>
+  send(async () => {
+    await sendIdentity(path, version);
+    await reload();
+  });
+</script>
+
+<template>
+  <footer>
+    <ChangeProblem :problem="problem" @stale="reload" />
+    <p class="grow"><b>{{ t(TEXTS.reviewLater) }}</b></p>
+    <button type="button" class="button main" :disabled="sending" @click="record">{{ t(TEXTS.recordIdCheck) }}</button>
+  </footer>
+</template>
