@@ -96,6 +96,46 @@ async function signInToStand(phone: Page, stage: Stage): Promise<void> {
   await proveOwner(phone, stage.program, { ...OWNER, phone: MOBILE });
 }
 
+/** Performs a staff action on a form or nomination. */
+async function actOnForm(stage: Stage, member: 0 | 1, id: string, action: string, body: object): Promise<void> {
+  const path = `${stage.path}/nominations/${id}`;
+  await stage.members[member]!.change('POST', `${path}/${action}`, body, `${path}/look`, 'POST');
+}
+
+const readForm = (stage: Stage, id: string): Promise<Schema<'NominationLookedAt'>> =>
+  stage.chair.ok<Schema<'NominationLookedAt'>>('POST', `${stage.path}/nominations/${id}/look`);
+
+/** Opens the reviews, and sends a form with a photo and without a code. Returns its ID. */
+async function sendUncheckedForm(phone: Page, stage: Stage, name: string): Promise<string> {
+  await stage.waitFor('roll');
+  await stage.step('open-nomination', {});
+  await goTo(phone, '#/nominate');
+  await phone.reload();
+
+  await phone.getByRole('button', { name: '不用验证码' }).click();
+  await fillSender(phone, { ...OWNER, name });
+  await fillAnswers(phone);
+  await addPhoto(phone);
+  await pressMain(phone);
+  await agreeAndPledge(phone);
+  await pressMain(phone);
+  await waitForStep(phone, '还要见个面');
+
+  const [form] = await listItems<{ nomination: { id: string } }>(stage, `${stage.path}/nominations/forms`);
+  return form!.nomination.id;
+}
+
+/** Goes from a nomination's status to the last step of its edit form, with another photo. */
+async function chooseAnotherPhoto(phone: Page): Promise<void> {
+  await phone.getByRole('button', { name: '修改报名表' }).click();
+  await phone.getByRole('button', { name: '换照片' }).click();
+  const buffer = await phone.screenshot();
+  await phone.getByLabel('从相册选').setInputFiles({ name: 'new.png', mimeType: 'image/png', buffer });
+  await phone.getByRole('button', { name: '就用这张' }).click();
+  await phone.locator('.nominee img').waitFor();
+  await agreeAndPledge(phone);
+}
+
 test('a registration survives going back, reloads and lost responses', async ({ phone, stage }) => {
   await goTo(phone, '#/claims');
   await pressMain(phone);
@@ -408,4 +448,38 @@ test('another page can prefill the forms', async ({ phone, stage }) => {
   await phone.getByLabel('我承诺').check();
   await pressMain(phone);
   await waitForStep(phone, '报名收到了');
+});
+
+test('a new photo is previewed, and sent only with the edited form', async ({ phone, stage }) => {
+  const id = await sendUncheckedForm(phone, stage, NAME);
+  const readPhoto = async (): Promise<string | undefined> => (await readForm(stage, id)).nominee?.form.photo;
+  const refusedPhoto = await readPhoto();
+
+  await test.step('a dismissed form is resubmitted with another photo', async () => {
+    await actOnForm(stage, 0, id, 'dismiss', { reason: '照片看不清' });
+    await phone.reload();
+    await chooseAnotherPhoto(phone);
+    await phone.getByRole('button', { name: '保存修改' }).click();
+
+    await phone.getByText('照片已经收到').waitFor();
+    expect(await readPhoto()).not.toBe(refusedPhoto);
+    expect((await readForm(stage, id)).form_state).toBe('ready');
+  });
+
+  await test.step('a published candidate reads the consequence, and cancels', async () => {
+    for (const member of [0, 1] as const)
+      await actOnForm(stage, member, id, 'reviews', { verdict: 'accept', saw_document: true });
+    await stage.publishCandidates();
+    const published = await readForm(stage, id);
+
+    await phone.reload();
+    await chooseAnotherPhoto(phone);
+    await phone.getByText('整份名单也要重新公示').waitFor();
+    await inspect(phone, 'edit-published');
+    await phone.getByRole('button', { name: '不改了' }).click();
+
+    await phone.getByRole('heading', { name: '审查通过' }).waitFor();
+    expect((await readForm(stage, id)).nomination).toEqual(published.nomination);
+    await expect.poll(() => countHeldPhotos(phone)).toBe(0);
+  });
 });

@@ -374,7 +374,8 @@ async fn update_nomination(
 /// Upload the nominee's photo.
 ///
 /// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
-/// The photo is reviewed with the form.
+/// Like any change to the form, a new photo restarts the review, and a published list must then be
+/// published again.
 #[utoipa::path(
     post,
     path = "/api/v1/public/nominations/{number}/photo",

@@ -4,26 +4,25 @@ import { computed } from 'vue';
 import { keepDraft } from '../../base/draft.ts';
 import { toAddress } from '../../base/identity/identity.ts';
 import { t } from '../../i18n/index.ts';
+import type { Poll } from '../poll.ts';
+import { useHeldPhotos } from '../steps/held-photos.ts';
+import { toSentForm, type SentForm } from '../steps/sent.ts';
 import { useSteps } from '../steps/steps.ts';
 import { newAnswers } from './answers.ts';
 import { listSteps } from './form-steps.ts';
 import { TEXTS } from './form-words.ts';
 import NominationSteps from './NominationSteps.vue';
 import { updateForm, type Nomination } from './requests.ts';
-import { W as NOMINATION_TEXTS } from './words.ts';
 
-const { own, secret, reload } = defineProps<{ own: Nomination; secret: string; reload: () => Promise<void> }>();
-const emit = defineEmits<{ close: [] }>();
+const { poll, own, secret, reload } = defineProps<{ poll: Poll; own: Nomination; secret: string; reload: () => Promise<void> }>();
+const emit = defineEmits<{ close: []; saved: [SentForm] }>();
 
 const draft = `nomination.edit.${own.number}`;
 const answers = newAnswers(own.form);
 const forgetAnswers = keepDraft(draft, answers);
+const photos = useHeldPhotos(draft, 'portrait');
+const isPublished = computed<boolean>(() => poll.state === 'candidates_published' && own.standing === 'accepted');
 const nominee = computed(() => ({ name: own.form?.name ?? '', unit: toAddress(own.form?.address) }));
-
-function close(): void {
-  forgetAnswers();
-  emit('close');
-}
 
 async function submit(): Promise<void> {
   try {
@@ -32,14 +31,19 @@ async function submit(): Promise<void> {
     // After an error, the version may be stale or the token may have expired.
     await reload();
   }
-  close();
+
+  forgetAnswers();
+  emit('saved', { ...toSentForm(own.number, nominee.value.name, photos.release(), false), showsReceipt: false });
 }
 
-const steps = useSteps(draft, listSteps(answers, false), submit, 'preview');
+const steps = useSteps(draft, listSteps(answers), submit, 'preview');
 
 function discard(): void {
+  for (const { id } of photos.list) photos.remove(id);
+  photos.release();
+  forgetAnswers();
   steps.finish();
-  close();
+  emit('close');
 }
 </script>
 
@@ -48,11 +52,12 @@ function discard(): void {
     :model-value="answers"
     :steps="steps"
     :nominee="nominee"
+    :photos="photos"
     :has-earlier-photo="Boolean(own.form?.photo)"
     :action="TEXTS.saveChanges"
     :leave="discard"
   >
-    <template #check><p class="panel small">{{ t(NOMINATION_TEXTS.editNote) }}</p></template>
+    <template #check><p class="panel" :class="{ warn: isPublished }">{{ t(isPublished ? TEXTS.publishesAgain : TEXTS.reviewsAgain) }}</p></template>
     <template #every>
       <p class="centre"><button type="button" class="quiet" @click="discard">{{ t(TEXTS.discardChanges) }}</button></p>
     </template>

@@ -28,8 +28,7 @@ import { STATEMENTS, W as NOMINATION_TEXTS } from './words.ts';
 const { steps, nominee, photos, action, hasEarlierPhoto } = defineProps<{
   steps: Steps<StepName>;
   nominee: ClaimedIdentity;
-  /** Omitted if the form has no photo step. */
-  photos?: HeldPhotos | undefined;
+  photos: HeldPhotos;
   /** Whether the server already has a photo. It cannot be shown, because only reviewers may fetch it. */
   hasEarlierPhoto?: boolean;
   /** Overrides the last button's label. */
@@ -40,7 +39,7 @@ const { steps, nominee, photos, action, hasEarlierPhoto } = defineProps<{
 }>();
 const answers = defineModel<Answers>({ required: true });
 
-const portrait = computed(() => photos?.list[0]?.url);
+const portrait = computed(() => photos.list[0]?.url);
 const frame = computed<{ heading: Bilingual; intro?: Bilingual; action?: Bilingual }>(
   () =>
     ({
@@ -73,16 +72,16 @@ const basics = computed<string>(() => {
 </script>
 
 <template>
-  <StepForm :steps="steps" :title="TEXTS.title" :is-busy="photos?.isBusy ?? false" :leave="leave" v-bind="frame">
+  <StepForm :steps="steps" :title="TEXTS.title" :is-busy="photos.isBusy" :leave="leave" v-bind="frame">
     <slot v-if="steps.current === 'sender'" name="sender" />
     <StatementsStep v-else-if="steps.current === 'statements'" v-model="answers" :wrong="steps.wrong" />
     <BasicsStep v-else-if="steps.current === 'basics'" v-model="answers" :wrong="steps.wrong" />
     <ProfileStep v-else-if="steps.current === 'profile'" v-model="answers" :wrong="steps.wrong" />
-    <PortraitStep v-else-if="steps.current === 'portrait' && photos" :photos="photos" @skip="steps.next" />
+    <PortraitStep v-else-if="steps.current === 'portrait'" :photos="photos" :has-earlier-photo="hasEarlierPhoto === true" @skip="steps.next" />
     <template v-else-if="steps.current === 'preview'">
       <PreviewCard :nominee="nominee" :answers="answers" :photo="portrait" />
       <p class="preview-links">
-        <button v-if="photos" type="button" class="quiet" @click="steps.edit('portrait')">
+        <button type="button" class="quiet" @click="steps.edit('portrait')">
           {{ t(portrait || hasEarlierPhoto ? TEXTS.changePhoto : TEXTS.addPhoto) }}
         </button>
         <button type="button" class="quiet" @click="steps.edit('profile')">{{ t(TEXTS.changeProfile) }}</button>

@@ -13,12 +13,13 @@ import { t } from '../../i18n/index.ts';
 import RoundLinks from '../parts/RoundLinks.vue';
 import type { Poll } from '../poll.ts';
 import { isUndecided, takesNominations } from '../states.ts';
+import PhotoUpload from '../steps/PhotoUpload.vue';
 import type { SentForm } from '../steps/sent.ts';
 import EditForm from './EditForm.vue';
 import NominationReceipt from './NominationReceipt.vue';
 import OwnerForm from './OwnerForm.vue';
 import OwnNomination from './OwnNomination.vue';
-import { loadKept, loadOwn, type Nomination } from './requests.ts';
+import { loadKept, loadOwn, uploadPortrait, type Nomination } from './requests.ts';
 import { W as TEXTS } from './words.ts';
 
 const { poll, secret, number, owner, mayAct } = defineProps<{
@@ -72,6 +73,13 @@ function updateReceipt(form: SentForm): void {
   // An upload changes the nomination's photo and version.
   void query.again();
 }
+
+function finishEditing(form: SentForm): void {
+  task.isEditing = false;
+  sent.value = form;
+}
+
+const upload = (photo: Blob): Promise<unknown> => uploadPortrait({ number: sent.value?.number ?? '', secret }, photo);
 </script>
 
 <template>
@@ -81,6 +89,12 @@ function updateReceipt(form: SentForm): void {
     :kept="{ number: receipt.number, secret }"
     :sent="receipt"
     :status="own"
+    @change="updateReceipt"
+  />
+  <PhotoUpload
+    v-else-if="sent?.unsentPhotos && sent.number === own?.number && mayAct"
+    :sent="sent"
+    :upload="upload"
     @change="updateReceipt"
   />
   <OwnerForm
@@ -102,10 +116,12 @@ function updateReceipt(form: SentForm): void {
   </OwnerForm>
   <EditForm
     v-else-if="task.isEditing && own && mayAct"
+    :poll="poll"
     :own="own"
     :secret="secret"
     :reload="query.again"
     @close="task.isEditing = false"
+    @saved="finishEditing"
   />
   <template v-else>
     <p class="row small">

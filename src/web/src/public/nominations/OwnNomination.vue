@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The nominee's view of a nomination, where they can add a photo, edit the form or withdraw. */
+/** The nominee's view of a nomination, where they can edit the form or withdraw. */
 import { computed, ref } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { groupedSerial, room } from '../../base/figures.ts';
@@ -15,7 +15,6 @@ import FormReceipt from '../parts/FormReceipt.vue';
 import { linkTo } from '../place.ts';
 import { now, type Poll } from '../poll.ts';
 import { reached, takesNominations, takesObjections } from '../states.ts';
-import PhotoPart from './PhotoPart.vue';
 import { describeProgress, type Progress } from './progress.ts';
 import { REASONS, W as TEXTS } from './words.ts';
 
@@ -114,16 +113,14 @@ const withdraw = (): Promise<void> =>
     {{ t(TEXTS.manage) }}
   </button>
   <template v-else-if="canWithdraw">
-    <section v-if="isEditable && own.standing !== 'rejected'" class="card" aria-labelledby="photo">
-      <h2 id="photo">{{ t(TEXTS.photo) }}</h2>
-      <PhotoPart :kept="{ number: own.number, secret }" :is-there="Boolean(own.form?.photo)" @added="reload" />
-    </section>
     <section v-if="own.form" class="card" aria-labelledby="edit" @click.capture="dropSecondTap">
       <h2 id="edit">{{ t(TEXTS.form) }}</h2>
       <template v-if="own.is_unchecked_form && takesNominations(poll)">
         <p>{{ t(room(own.form.address)) }} {{ own.form.name }}</p>
         <p class="small soft">{{ t(TEXTS.wrongIdentity) }}</p>
       </template>
+      <p v-if="own.form.photo" class="is-good"><b>✓ {{ t(TEXTS.photoThere) }}</b></p>
+      <p v-else-if="isEditable">{{ t(TEXTS.photoMissing) }}</p>
       <button v-if="isEditable" type="button" class="button" @click="$emit('edit')">
         {{ t(TEXTS.edit) }}
       </button>

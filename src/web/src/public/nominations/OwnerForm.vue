@@ -53,7 +53,7 @@ async function submit(): Promise<void> {
   }
 }
 
-const steps = useSteps(draft, listSteps(answers, true), submit);
+const steps = useSteps(draft, listSteps(answers), submit);
 </script>
 
 <template>

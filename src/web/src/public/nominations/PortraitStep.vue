@@ -10,7 +10,7 @@ import { STEP_TEXTS } from '../steps/words.ts';
 import { TEXTS } from './form-words.ts';
 import { W as NOMINATION_TEXTS } from './words.ts';
 
-const { photos } = defineProps<{ photos: HeldPhotos }>();
+const { photos } = defineProps<{ photos: HeldPhotos; hasEarlierPhoto: boolean }>();
 const emit = defineEmits<{ skip: [] }>();
 const portrait = computed(() => photos.list[0]);
 
@@ -26,6 +26,6 @@ function skip(id: string): void {
   <p v-if="photos.complaint" class="panel bad" role="alert">{{ t(photos.complaint) }}</p>
   <PhotoPick camera="user" :take-label="t(portrait ? TEXTS.retake : STEP_TEXTS.takePhoto)" @picked="photos.add" />
   <p v-if="portrait" class="centre">
-    <button type="button" class="quiet" @click="skip(portrait.id)">{{ t(STEP_TEXTS.withoutPhoto) }}</button>
+    <button type="button" class="quiet" @click="skip(portrait.id)">{{ t(hasEarlierPhoto ? TEXTS.keepPhoto : STEP_TEXTS.withoutPhoto) }}</button>
   </p>
 </template>

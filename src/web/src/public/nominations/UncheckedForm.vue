@@ -47,7 +47,7 @@ async function submit(): Promise<void> {
   emit('sent', kept, toSentForm(kept.number, name, photos.release(), false));
 }
 
-const steps = useSteps<StepName>(DRAFT, [toSenderStep(fields), ...listSteps(fields.answers, true)], submit);
+const steps = useSteps<StepName>(DRAFT, [toSenderStep(fields), ...listSteps(fields.answers)], submit);
 </script>
 
 <template>

@@ -11,7 +11,7 @@ export type StepName = 'sender' | 'statements' | 'basics' | 'profile' | 'portrai
 
 const EARLIEST_YEAR = 1900;
 
-export function listSteps(answers: Answers, asksForPhoto: boolean): [Step<StepName>, ...Step<StepName>[]] {
+export function listSteps(answers: Answers): [Step<StepName>, ...Step<StepName>[]] {
   return [
     {
       name: 'statements',
@@ -39,7 +39,7 @@ export function listSteps(answers: Answers, asksForPhoto: boolean): [Step<StepNa
       fields: ['occupation', 'resume', 'plans'],
       validate: () => ({ resume: !answers.resume.trim() && TEXTS.resumeMissing }),
     },
-    ...(asksForPhoto ? [{ name: 'portrait', fields: [] } as const] : []),
+    { name: 'portrait', fields: [] },
     {
       name: 'preview',
       fields: ['publishable'],

@@ -35,6 +35,7 @@ export const TEXTS = {
   portraitHeading: bilingual('让邻居认出您', 'Add your photo'),
   portraitIntro: bilingual('请用正面、光线好的照片。', 'Face the camera in good light.'),
   retake: bilingual('重拍', 'Retake'),
+  keepPhoto: bilingual('还用原来的照片', 'Keep my earlier photo'),
   usePhoto: bilingual('就用这张', 'Use this photo'),
 
   previewHeading: bilingual('通过后，这样公开', 'What will be published'),
@@ -61,6 +62,11 @@ export const TEXTS = {
     'I pledge that this is true. If elected, I will follow the law and rules, act fairly and seek no personal gain.',
   ),
   pledgeMissing: bilingual('请先勾选承诺', 'Please tick the pledge'),
+  reviewsAgain: bilingual('保存以后，要重新审查。', 'If you save, your form is reviewed again.'),
+  publishesAgain: bilingual(
+    '您已经在公布的名单上。保存以后要重新审查，整份名单也要重新公示，投票可能因此推迟。',
+    'You are on the published list. If you save, your form is reviewed again and the whole list must be republished, which may delay the vote.',
+  ),
   saveChanges: bilingual('保存修改', 'Save the changes'),
   discardChanges: bilingual('不改了', 'Discard the changes'),
 } satisfies Record<string, Bilingual>;
