@@ -483,3 +483,21 @@ test('a new photo is previewed, and sent only with the edited form', async ({ ph
     await expect.poll(() => countHeldPhotos(phone)).toBe(0);
   });
 });
+
+test('an edit that a review has overtaken is reported as not saved', async ({ phone, stage }) => {
+  const id = await sendUncheckedForm(phone, stage, NAME);
+  await actOnForm(stage, 0, id, 'dismiss', { reason: '照片看不清' });
+  await phone.reload();
+  await chooseAnotherPhoto(phone);
+
+  await actOnForm(stage, 1, id, 'reviews', { verdict: 'accept', saw_document: true });
+  const reviewed = await readForm(stage, id);
+  await phone.getByRole('button', { name: '保存修改' }).click();
+
+  await expect(phone.getByRole('alert')).toContainText('没有保存');
+  await phone.getByText('一位工作人员核对过了').waitFor();
+  expect((await readForm(stage, id)).nomination).toEqual(reviewed.nomination);
+
+  await phone.getByRole('button', { name: '修改报名表' }).click();
+  await phone.locator('.nominee img').waitFor();
+});

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Edits a submitted nomination. It opens at the preview, because the consent and the pledge must be given again. */
 import { computed } from 'vue';
+import { Refused } from '../../base/api.ts';
 import { keepDraft } from '../../base/draft.ts';
 import { toAddress } from '../../base/identity/identity.ts';
 import { t } from '../../i18n/index.ts';
@@ -15,7 +16,7 @@ import NominationSteps from './NominationSteps.vue';
 import { updateForm, type Nomination } from './requests.ts';
 
 const { poll, own, secret, reload } = defineProps<{ poll: Poll; own: Nomination; secret: string; reload: () => Promise<void> }>();
-const emit = defineEmits<{ close: []; saved: [SentForm] }>();
+const emit = defineEmits<{ close: []; saved: [SentForm]; stale: [] }>();
 
 const draft = `nomination.edit.${own.number}`;
 const answers = newAnswers(own.form);
@@ -26,10 +27,12 @@ const nominee = computed(() => ({ name: own.form?.name ?? '', unit: toAddress(ow
 
 async function submit(): Promise<void> {
   try {
-    await updateForm(own, secret, answers);
-  } finally {
     // After an error, the version may be stale or the token may have expired.
-    await reload();
+    await updateForm(own, secret, answers).finally(reload);
+  } catch (reason) {
+    // The nominee must see what staff have decided before undoing it. The draft is kept.
+    if (reason instanceof Refused && reason.code === 'stale') return emit('stale');
+    throw reason;
   }
 
   forgetAnswers();

@@ -2,7 +2,7 @@
 /**
  * Shows a person's nomination or the form to create one. It needs an owner token, or a link with a number and secret.
  */
-import { computed, reactive, watch } from 'vue';
+import { computed, reactive, ref, watch } from 'vue';
 import { keepDraft } from '../../base/draft.ts';
 import type { ClaimedIdentity } from '../../base/identity/identity.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -49,6 +49,7 @@ watch(
 
 const task = reactive({ standsAgain: false, isEditing: false, isInDoubt: false });
 keepDraft(`task.nomination.${owner?.name ?? number ?? ''}`, task);
+const isUnsaved = ref<boolean>(false);
 
 const isRecommended = computed(() => own.value?.standing === 'awaits_consent');
 const takesForm = computed(
@@ -72,6 +73,18 @@ function updateReceipt(form: SentForm): void {
   sent.value = form;
   // An upload changes the nomination's photo and version.
   void query.again();
+}
+
+function startEditing(): void {
+  task.isEditing = true;
+  isUnsaved.value = false;
+  // Otherwise the old receipt would return with the next review, and pass for a confirmation of this edit.
+  if (sent.value) sent.value = { ...sent.value, showsReceipt: false };
+}
+
+function reportUnsaved(): void {
+  task.isEditing = false;
+  isUnsaved.value = true;
 }
 
 function finishEditing(form: SentForm): void {
@@ -121,6 +134,7 @@ const upload = (photo: Blob): Promise<unknown> => uploadPortrait({ number: sent.
     :secret="secret"
     :reload="query.again"
     @close="task.isEditing = false"
+    @stale="reportUnsaved"
     @saved="finishEditing"
   />
   <template v-else>
@@ -143,6 +157,7 @@ const upload = (photo: Blob): Promise<unknown> => uploadPortrait({ number: sent.
       </template>
       <p v-else-if="!own" class="card">{{ t(TEXTS.closed) }}</p>
       <template v-else>
+        <p v-if="isUnsaved" class="panel bad" role="alert">{{ t(TEXTS.notSaved) }}</p>
         <OwnNomination
           :own="own"
           :secret="secret"
@@ -151,7 +166,7 @@ const upload = (photo: Blob): Promise<unknown> => uploadPortrait({ number: sent.
           :poll="poll"
           :reload="query.again"
           @act="emit('act')"
-          @edit="task.isEditing = true"
+          @edit="startEditing"
         />
         <template
           v-if="!own.is_unchecked_form && (poll.state === 'cancelled' || poll.repeated_by || isUndecided(poll))"

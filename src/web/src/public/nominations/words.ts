@@ -46,6 +46,10 @@ export const W = {
     'This poll is over, so you cannot change the nomination here. If it was carried over to a new election, it has a new number, and you can manage it in My Home while nominations are open.',
   ),
   notYetOpen: said('名册公示期满后开始审查，到时这里会更新。', 'Reviews begin after the roll’s display period. This page will be updated then.'),
+  notSaved: said(
+    '这次修改没有保存，因为报名刚有了变化。请先看下面的最新情况，再决定要不要改。',
+    'Your changes were not saved, because the nomination changed in the meantime. Read its status below before you edit it again.',
+  ),
   withdraw: said('退出报名', 'Withdraw'),
   withdrawSure: said('确定退出报名', 'Yes, withdraw'),
   withdrawn: said('已经退出。', 'You have withdrawn.'),
