@@ -72,6 +72,57 @@ fn add_photo(server: &Server, nominee: &Nominee) -> Value {
     nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(40, 30)).send().ok(200)
 }
 
+fn correct(server: &Server, nominee: &Nominee, body: &Value) -> Answer {
+    let etag = nominee.asks(server, "GET", "").send().etag();
+    nominee.asks(server, "PUT", "/form").header("If-Match", &etag).json(body).send()
+}
+
+fn a_misspelt_name_is_corrected_without_losing_the_photo(server: &Server) {
+    let election = Election::nominating(server);
+    let nominee = send(&election, "101", "孙柒");
+    let sent = add_photo(server, &nominee);
+    dismiss(&election, &nominee, "姓名不对").ok(200);
+    let read_by_reviewer = election.etag(&nominee);
+
+    correct(server, &nominee, &nomination_body("107", " ")).problem(422, "field_invalid");
+    let mut body = nomination_body("107", "孙七");
+    body["phone"] = json!("01000000000");
+    let corrected = correct(server, &nominee, &body).ok(200);
+    assert_eq!(corrected["standing"], "in_review");
+    assert_eq!(corrected["phone"], body["phone"]);
+    assert_eq!(corrected["form"]["photo"], sent["form"]["photo"]);
+
+    // A reviewer who read the old name must not vouch for the new one.
+    let path = format!("{}/nominations/{}/identify", election.path(), nominee.id);
+    let check = election.chair.request("POST", &path).header("If-Match", &read_by_reviewer);
+    check.json(&json!({})).send().problem(412, "stale");
+
+    accept_twice(&election, &nominee);
+    assert_eq!(nominee.sees(server)["phone"], Value::Null);
+    publish(&election);
+    assert_eq!(election.names(), ["孙七"]);
+}
+
+fn a_form_cannot_pass_to_another_owner_after_a_check_or_the_deadline(server: &Server) {
+    let election = Election::nominating(server);
+    let other_owner = nomination_body("105", "丁一");
+    let by_code = election.nominate("101", &form());
+    let on_paper = enter_paper_form(&election, &election.chair, "102", "李四");
+    let seen_once = forge(&election, "107", "孙七");
+    let placeholder = send(&election, "999", "待定");
+
+    for nominee in [&by_code, &on_paper, &seen_once] {
+        correct(server, nominee, &other_owner).problem(409, "nominee_fixed");
+    }
+
+    election.accept(&by_code);
+    for nominee in [&on_paper, &seen_once] {
+        nominee.asks(server, "POST", "/withdraw").send().ok(204);
+    }
+    publish(&election);
+    correct(server, &placeholder, &other_owner).problem(409, "nomination_closed");
+}
+
 fn a_nomination_form_is_accepted_after_two_reviewers_verify_its_sender(server: &Server) {
     let election = Election::nominating(server);
     let nominee = send(&election, "107", "孙七");
@@ -388,6 +439,8 @@ fn the_list_of_nominations_points_to_the_forms_that_are_waiting(server: &Server)
 }
 
 stories!(
+    a_misspelt_name_is_corrected_without_losing_the_photo,
+    a_form_cannot_pass_to_another_owner_after_a_check_or_the_deadline,
     ids_can_be_checked_before_reviews_begin,
     the_list_of_nominations_points_to_the_forms_that_are_waiting,
     a_form_may_give_a_landline_or_a_number_abroad,

@@ -501,3 +501,20 @@ test('an edit that a review has overtaken is reported as not saved', async ({ ph
   await phone.getByRole('button', { name: '修改报名表' }).click();
   await phone.locator('.nominee img').waitFor();
 });
+
+test('a dismissed form’s name is corrected without filling it in again', async ({ phone, stage }) => {
+  const id = await sendUncheckedForm(phone, stage, '丁建果');
+  await actOnForm(stage, 0, id, 'dismiss', { reason: '姓名不对' });
+  await phone.reload();
+
+  await phone.getByRole('button', { name: '修改报名表' }).click();
+  await inspect(phone, 'edit-preview');
+  await phone.getByRole('button', { name: '改姓名房号' }).click();
+  await phone.getByLabel(/^姓名/).fill(NAME);
+  await pressMain(phone);
+  await agreeAndPledge(phone);
+  await phone.getByRole('button', { name: '保存修改' }).click();
+
+  await phone.getByText('照片已经收到').waitFor();
+  expect(await readForm(stage, id)).toMatchObject({ form_state: 'ready', nominee: { form: { name: NAME, resume: RESUME } } });
+});

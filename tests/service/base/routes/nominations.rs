@@ -308,6 +308,14 @@ pub(super) const TABLE: &[RouteCase] = &[
         body: |_| form(),
         status: 200,
     },
+    // This nominee entered a code.
+    RouteCase {
+        method: "PUT",
+        path: "/api/v1/public/nominations/{number}/form",
+        who: Anybody,
+        body: |_| json!({ "unit": unit("101"), "name": "张三", "form": form() }),
+        status: 409,
+    },
     RouteCase {
         method: "POST",
         path: "/api/v1/public/nominations/{number}/photo",

@@ -19,6 +19,7 @@ const STATE_CHANGING: &str = "
     me_add_authenticator me_change_password me_create_token me_end_other_sessions
     me_remove_authenticator me_revoke_token me_update_profile
     nominations_agree nominations_amend nominations_announce nominations_ask nominations_ask_consent
+    nominations_correct_form
     nominations_dismiss_form nominations_enter_seed nominations_identify nominations_match_nominee
     nominations_nominate nominations_photo nominations_publish nominations_record
     nominations_record_photo nominations_record_withdrawal nominations_remove_nominee

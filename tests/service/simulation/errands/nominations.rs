@@ -79,13 +79,16 @@ fn consent(scene: &Scene<'_>, receipt: &Value) -> Option<Value> {
 }
 
 fn dismiss_form(scene: &Scene<'_>) -> Option<()> {
-    let receipt = scene.poll_as(Visitor).post("/nominations/forms", &fill_in_form(scene))?;
+    let mut misspelt = fill_in_form(scene);
+    misspelt["name"] = "错别字".into();
+    let receipt = scene.poll_as(Visitor).post("/nominations/forms", &misspelt)?;
     let own = open_as_nominee(scene, &receipt);
     own.upload_photo("/photo");
     own.latest().put("", &form());
 
     let nomination = scene.poll_as(Member).child("/nominations", &receipt["id"]);
-    nomination.looked_up().post("/dismiss", &json!({ "reason": "本人没有来核对" }));
+    nomination.looked_up().post("/dismiss", &json!({ "reason": "姓名不对" }));
+    own.latest().put("/form", &fill_in_form(scene));
     nomination.by(OtherMember).looked_up().post("/identify", &json!({}));
     own.post_empty("/withdraw")?;
     Some(())

@@ -24,6 +24,7 @@ use zeroize::Zeroizing;
 
 use crate::voting::nominations::CreatedNomination;
 use crate::voting::nominations::form::{NominationForm, SubmittedForm, rejection_reasons};
+use crate::voting::nominations::unchecked::NewUncheckedForm;
 
 /// Path parameter with a nomination's number.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -115,6 +116,10 @@ struct OwnNomination {
     dismissal: Option<String>,
     /// Whether this is an online form whose sender has not yet shown ID to a reviewer.
     is_unchecked_form: bool,
+    /// The phone number that the sender gave. Missing unless the form is unchecked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    phone: Option<String>,
     /// The number of staff members who still have to check the nominee's ID in person.
     id_checks_needed: usize,
     /// When the form was received.
@@ -134,6 +139,7 @@ pub(super) fn routes(router: &mut Router) {
         show_own_nomination: Public,
         show_nomination: Public,
         update_nomination: Public,
+        correct_form: Public,
         upload_photo: Public,
         withdraw_nomination: Public,
         request_consent_code: Public,
@@ -145,6 +151,8 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
     let nomination = stored.content.as_ref().map(|content| &content.nomination);
     let rejected_nomination =
         nomination.filter(|_| stored.row.standing == NominationStatus::Rejected);
+    // Later, the number may come from the roll, which the secret's holder must not read.
+    let unchecked_form = stored.content.as_ref().filter(|_| stored.is_unchecked_form());
 
     let view = OwnNomination {
         poll: poll.row.id.to_string(),
@@ -153,6 +161,7 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
         removal: stored.content.as_ref().and_then(|content| content.removal),
         dismissal: stored.content.as_ref().and_then(|content| content.dismissal.clone()),
         is_unchecked_form: stored.is_unchecked_form(),
+        phone: unchecked_form.and_then(|content| content.phone.as_deref().cloned()),
         id_checks_needed: stored
             .content
             .as_ref()
@@ -366,6 +375,46 @@ async fn update_nomination(
         let version = version?;
         let form = body.read()?.into();
         let (stored, poll) = nominations::update_form(ctx, &path.number, &secret, version, &form)?;
+        nominee_reply(200, stored, &poll)
+    });
+    call.to_response(Ok(response.await?))
+}
+
+/// Correct the name, flat or phone number on a form that was sent without a code.
+///
+/// This replaces the whole form, which keeps its number, secret and photo. A dismissed form waits
+/// for review again. It is possible while nominations are open, until the sender's first ID check.
+#[utoipa::path(
+    put,
+    path = "/api/v1/public/nominations/{number}/form",
+    tag = "nominations",
+    params(
+        NumberPath,
+        ("Yepiao-Secret" = String, Header, description = "The form's secret"),
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
+    ),
+    request_body = NewUncheckedForm,
+    responses((
+        status = 200,
+        description = "Changed",
+        body = OwnNomination,
+        headers(("ETag" = String))
+    ))
+)]
+async fn correct_form(
+    call: Call,
+    path: PathParams<NumberPath>,
+    body: Body<NewUncheckedForm>,
+) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    let version = call.if_match_version();
+
+    let response = call.write_anonymous_value(move |ctx| {
+        nominations::find_by_secret(ctx, &path.number, &secret)?;
+        let version = version?;
+        let sent = body.read()?.into();
+        let (stored, poll) = nominations::correct_form(ctx, &path.number, &secret, version, &sent)?;
         nominee_reply(200, stored, &poll)
     });
     call.to_response(Ok(response.await?))

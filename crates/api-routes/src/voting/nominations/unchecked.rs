@@ -26,7 +26,7 @@ use crate::voting::nominations::{CreatedNomination, Nomination, NominationPath, 
 /// A self-nomination without proof of identity.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-struct NewUncheckedForm {
+pub(super) struct NewUncheckedForm {
     unit: Unit,
     /// The name as written on the roll.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
@@ -35,6 +35,12 @@ struct NewUncheckedForm {
     #[schema(value_type = Option<String>, max_length = 20)]
     phone: Option<Zeroizing<String>>,
     form: NominationForm,
+}
+
+impl From<NewUncheckedForm> for SentForm {
+    fn from(NewUncheckedForm { unit, name, phone, form }: NewUncheckedForm) -> Self {
+        Self { identity: ClaimedIdentity { unit: unit.into(), name }, phone, answers: form.into() }
+    }
 }
 
 /// An online form whose sender has not yet shown ID to a reviewer.
@@ -147,10 +153,7 @@ async fn submit_form(
     let submitter = call.count_submission(Submission::NominationForm);
 
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let NewUncheckedForm { unit, name, phone, form } = body.read()?;
-        let identity = ClaimedIdentity { unit: unit.into(), name };
-        let sent = SentForm { identity, phone, answers: form.into() };
-
+        let sent = SentForm::from(body.read()?);
         let created = nominations::submit_form(ctx, &path.poll, &sent, submitter)?;
         Ok(Ok(reply::json(201, &CreatedNomination::from(created))?))
     })

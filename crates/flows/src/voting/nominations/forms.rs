@@ -6,7 +6,7 @@
 //! place or delay the candidates' publication. This module never reads the roll, so neither a
 //! response nor its timing reveals who is on it.
 
-use yepiao_assembly::nomination::{Nomination, Origin};
+use yepiao_assembly::nomination::{Form, Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::nomination::{self, FormQueue, NominationStatus};
@@ -35,6 +35,14 @@ pub struct SentForm {
     pub answers: FormInput,
 }
 
+impl SentForm {
+    /// Validates the name and flat, and returns the form without a photo.
+    pub(super) fn to_form(&self) -> Result<Form> {
+        let identity = self.identity.validate()?;
+        Ok(self.answers.to_form(&typed::name(&identity.name), &identity.unit, None))
+    }
+}
+
 /// Stores a form, and returns the number and secret for the sender's receipt.
 pub fn submit_form(
     ctx: &mut Context<'_>,
@@ -45,9 +53,8 @@ pub fn submit_form(
     let poll = polls::lock_public(ctx, poll)?;
     check_nominations_open(&poll)?;
 
-    let identity = sent.identity.validate()?;
+    let form = sent.to_form()?;
     let phone = fields::contact_phone(sent.phone.as_ref())?;
-    let form = sent.answers.to_form(&typed::name(&identity.name), &identity.unit, None);
     let circumstances = circumstances_without_offices(ctx, &poll, true)?;
     let unchecked = Nomination::new(Origin::SelfNominated, Vec::new(), form, circumstances)
         .map_err(convert_refusal)?;

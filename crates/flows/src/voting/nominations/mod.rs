@@ -38,8 +38,8 @@ pub(crate) use forms::delete_form_photos;
 pub use forms::{FormCounts, SentForm, count_forms, submit_form};
 pub(crate) use namesakes::NomineeNames;
 pub use nominee::{
-    accept_recommendation, check_accepts_photo, find_by_secret, self_nominate, send_code,
-    send_consent_code, update_form, upload_photo, withdraw,
+    accept_recommendation, check_accepts_photo, correct_form, find_by_secret, self_nominate,
+    send_code, send_consent_code, update_form, upload_photo, withdraw,
 };
 pub use offices::SeatRemark;
 pub(crate) use offices::is_nominee;

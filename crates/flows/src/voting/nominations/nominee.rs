@@ -6,7 +6,7 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::review::Person;
-use yepiao_assembly::nomination::{Nomination, NominationRefusal, Origin, Standing};
+use yepiao_assembly::nomination::{Form, Nomination, NominationRefusal, Origin, Standing};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::serial::Serial;
 use yepiao_store::ids::PollId;
@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::files::SanitisedFile;
-use crate::base::token;
+use crate::base::{fields, token};
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::pass::Owner;
@@ -25,7 +25,7 @@ use crate::voting::nominations::carry::{follow_restarts, withdraw_from_restarts}
 use crate::voting::nominations::duplicates::withdraw_superseded;
 use crate::voting::nominations::offices::{RollPerson, find_staff};
 use crate::voting::nominations::{
-    Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
+    Content, FormInput, IdentityProof, NominationCredentials, SentForm, StoredNomination,
     build_circumstances, check_nominations_open, circumstances_without_offices, convert_refusal,
     is_on_roll,
 };
@@ -256,7 +256,7 @@ pub(super) fn save_consent(
     Ok(credentials)
 }
 
-/// Changes the form. The review then starts again, even after a removal or a dismissal.
+/// Changes the answers on the form.
 pub fn update_form(
     ctx: &mut Context<'_>,
     number: &str,
@@ -273,19 +273,56 @@ pub fn update_form(
         return Err(Refusal::NoConsent.into());
     }
 
-    let previous = content.nomination.form().clone();
+    let previous = content.nomination.form();
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
-    content.nomination = content
-        .nomination
-        .amend(form, circumstances_without_offices(ctx, &poll, true)?)
-        .map_err(convert_refusal)?;
     content.surname = input.surname_len;
+
+    resubmit(ctx, &poll, &mut stored, content, form)?;
+    Ok((stored, poll.into()))
+}
+
+/// Replaces an unchecked form, including who sent it. The form may then name somebody else, so this
+/// is possible only while a new form could be sent, and before any ID check that it would inherit.
+pub fn correct_form(
+    ctx: &mut Context<'_>,
+    number: &str,
+    secret: &str,
+    version: i64,
+    sent: &SentForm,
+) -> Result<(StoredNomination, Poll)> {
+    let (mut stored, poll) = lock(ctx, number, secret)?;
+    if stored.row.version != version {
+        return Err(Refusal::Stale.into());
+    }
+    if !stored.is_unchecked_form() {
+        return Err(Refusal::NomineeFixed.into());
+    }
+    check_nominations_open(&poll)?;
+
+    let mut content = stored.content()?;
+    let form = Form { photo: content.nomination.form().photo, ..sent.to_form()? };
+    content.phone = fields::contact_phone(sent.phone.as_ref())?;
+    content.surname = sent.answers.surname_len;
+
+    resubmit(ctx, &poll, &mut stored, content, form)?;
+    Ok((stored, poll.into()))
+}
+
+/// Saves a changed form. The review then starts again, even after a removal or a dismissal.
+fn resubmit(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    stored: &mut StoredNomination,
+    mut content: Content,
+    form: Form,
+) -> Result<()> {
+    let circumstances = circumstances_without_offices(ctx, poll, true)?;
+    content.nomination = content.nomination.amend(form, circumstances).map_err(convert_refusal)?;
     content.removal = None;
     content.dismissal = None;
 
     stored.save_content(ctx, content)?;
-    record_audit(ctx, &poll, &stored, Action::NominationChanged)?;
-    Ok((stored, poll.into()))
+    record_audit(ctx, poll, stored, Action::NominationChanged)
 }
 
 /// Sets the photo. It is reviewed with the form.

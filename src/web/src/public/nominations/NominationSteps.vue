@@ -81,6 +81,7 @@ const basics = computed<string>(() => {
     <template v-else-if="steps.current === 'preview'">
       <PreviewCard :nominee="nominee" :answers="answers" :photo="portrait" />
       <p class="preview-links">
+        <button v-if="$slots['sender']" type="button" class="quiet" @click="steps.edit('sender')">{{ t(TEXTS.changeSender) }}</button>
         <button type="button" class="quiet" @click="steps.edit('portrait')">
           {{ t(portrait || hasEarlierPhoto ? TEXTS.changePhoto : TEXTS.addPhoto) }}
         </button>

@@ -115,10 +115,7 @@ const withdraw = (): Promise<void> =>
   <template v-else-if="canWithdraw">
     <section v-if="own.form" class="card" aria-labelledby="edit" @click.capture="dropSecondTap">
       <h2 id="edit">{{ t(TEXTS.form) }}</h2>
-      <template v-if="own.is_unchecked_form && takesNominations(poll)">
-        <p>{{ t(room(own.form.address)) }} {{ own.form.name }}</p>
-        <p class="small soft">{{ t(TEXTS.wrongIdentity) }}</p>
-      </template>
+      <p v-if="own.is_unchecked_form">{{ t(room(own.form.address)) }} {{ own.form.name }}</p>
       <p v-if="own.form.photo" class="is-good"><b>✓ {{ t(TEXTS.photoThere) }}</b></p>
       <p v-else-if="isEditable">{{ t(TEXTS.photoMissing) }}</p>
       <button v-if="isEditable" type="button" class="button" @click="$emit('edit')">

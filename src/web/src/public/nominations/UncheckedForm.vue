@@ -17,10 +17,11 @@ import { toSenderStep } from '../steps/sender.ts';
 import SenderFields from '../steps/SenderFields.vue';
 import { toSentForm, type SentForm } from '../steps/sent.ts';
 import { useSteps } from '../steps/steps.ts';
-import { newAnswers, toForm } from './answers.ts';
+import { newAnswers } from './answers.ts';
 import { listSteps, type StepName } from './form-steps.ts';
 import { TEXTS } from './form-words.ts';
 import NominationSteps from './NominationSteps.vue';
+import { toUncheckedForm } from './requests.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
 const emit = defineEmits<{ sent: [Kept, SentForm] }>();
@@ -38,13 +39,12 @@ const fileOnce = useFileOnce<Schema<'NewUncheckedForm'>>(DRAFT, {
 });
 
 async function submit(): Promise<void> {
-  const name = fields.name.trim();
-  const phone = fields.phone.trim() || null;
-  const kept = await fileOnce({ unit: fields.unit, name, phone, form: toForm(fields.answers) });
+  const form = toUncheckedForm(fields, fields.answers);
+  const kept = await fileOnce(form);
 
   saveReceipt(poll.id, kept);
   forgetFields();
-  emit('sent', kept, toSentForm(kept.number, name, photos.release(), false));
+  emit('sent', kept, toSentForm(kept.number, form.name, photos.release(), false));
 }
 
 const steps = useSteps<StepName>(DRAFT, [toSenderStep(fields), ...listSteps(fields.answers)], submit);

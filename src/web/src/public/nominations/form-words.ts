@@ -39,6 +39,7 @@ export const TEXTS = {
   usePhoto: bilingual('就用这张', 'Use this photo'),
 
   previewHeading: bilingual('通过后，这样公开', 'What will be published'),
+  changeSender: bilingual('改姓名房号', 'Edit name or flat'),
   changePhoto: bilingual('换照片', 'Change photo'),
   addPhoto: bilingual('加照片', 'Add a photo'),
   changeProfile: bilingual('改介绍', 'Edit text'),

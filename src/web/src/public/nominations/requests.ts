@@ -4,6 +4,7 @@ import { orNone, type Schema } from '../../base/query.ts';
 import { toUpload } from '../../base/upload-queue.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
 import type { Poll } from '../poll.ts';
+import type { Sender } from '../steps/sender.ts';
 import { newAnswers, toForm, type Answers } from './answers.ts';
 
 export type Nomination = Schema<'OwnNomination'>;
@@ -26,6 +27,20 @@ export const updateForm = ({ number, version }: Nomination, secret: string, answ
   fetchJson(`nominations/${encodeURIComponent(number)}`, {
     method: 'PUT',
     body: toForm(answers),
+    headers: { 'Yepiao-Secret': secret, 'If-Match': `"${version}"` },
+  });
+
+export const toUncheckedForm = ({ unit, name, phone }: Sender, answers: Answers): Schema<'NewUncheckedForm'> => ({
+  unit,
+  name: name.trim(),
+  phone: phone.trim() || null,
+  form: toForm(answers),
+});
+
+export const correctForm = ({ number, version }: Nomination, secret: string, body: Schema<'NewUncheckedForm'>): Promise<Nomination> =>
+  fetchJson(`nominations/${encodeURIComponent(number)}/form`, {
+    method: 'PUT',
+    body,
     headers: { 'Yepiao-Secret': secret, 'If-Match': `"${version}"` },
   });
 

@@ -11,7 +11,6 @@ export const W = {
   withCode: said('改用验证码', 'Use an SMS code instead'),
   consentOnPaper: said('请带身份证找工作人员，在纸质报名表上签字。', 'Take your ID card to staff and sign a paper form.'),
   manageByReceipt: said('要修改或退出，请打开报名回执。回执丢了，可以找工作人员书面退出。', 'Open your receipt to edit or withdraw. If you have lost it, give the staff a written withdrawal.'),
-  wrongIdentity: said('姓名或房号填错了，请退出报名，再填一份。', 'If the name or flat is wrong, withdraw and send a new form.'),
   recommended: said('有人推荐您当候选人。同意的话，请填报名表；不同意，不用填。', 'Somebody recommended you. If you agree, fill in the form; if not, do nothing.'),
   begin: said('我要报名', 'Nominate myself'),
   answer: said('我同意，去填表', 'Accept and continue'),

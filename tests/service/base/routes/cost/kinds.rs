@@ -223,7 +223,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          nominations_review nominations_record_withdrawal nominations_show nominations_amend nominations_agree
          nominations_ask_consent nominations_photo nominations_withdraw nominations_nominate nominations_ask
          nominations_show_own_nomination nominations_submit_own_nomination nominations_remove_nominee nominations_match_nominee
-         nominations_dismiss_form public_published public_lots public_published_photo",
+         nominations_dismiss_form nominations_correct_form public_published public_lots public_published_photo",
     ),
     ("reads the flats of one building, by a range of an index", "public_list_flats"),
     (

@@ -114,6 +114,16 @@ refusal_table! {
              if the nominee does not qualify"
         ]
     ),
+    /// Only an unchecked form can name somebody else.
+    NomineeFixed => (
+        409,
+        "nominee_fixed",
+        [
+            "这份报名已经和名册对上，不能再改姓名和房号；名册写错了的，请申请更正名册",
+            "This nomination is already linked to an owner on the roll, so its name and flat \
+             cannot be changed. If the roll is wrong, ask for it to be corrected"
+        ]
+    ),
     /// The nominee has not accepted yet.
     NoConsent => (
         409,
