@@ -192,3 +192,25 @@ fn a_cancelled_election_stops_the_tour_until_it_starts_over() {
     assert_eq!(tour.get(&format!("v1/public/polls/{first_poll}")).status, 404);
     assert_eq!(tour.order(&json!({ "order": "sample" }))["position"], "register");
 }
+
+#[test]
+fn the_tour_skips_the_wait_for_a_public_draw() {
+    let tour = begin_with(SMALLEST_ROLL.as_bytes());
+    tour.register(&json!({}));
+    tour.advance_to("nominate");
+    let nomination = tour.nominate();
+    tour.advance_to("review");
+    tour.review(&nomination, &json!({ "verdict": "accept" }));
+
+    let now = tour.get("v1/public/service").ok()["now"].take();
+    let now: jiff::Timestamp = now.as_str().unwrap().parse().unwrap();
+    let seed_from = now + jiff::SignedDuration::from_hours(35);
+    let draw = json!({ "source": "Lottery", "seed_from": seed_from.to_string() });
+    tour.as_chair("/candidates/lots", Some(&draw), "").ok();
+    assert_eq!(tour.report()["position"], "drawing");
+    tour.advance_to("review");
+
+    let etag = tour.as_chair("", None, "").etag;
+    tour.as_chair("/publish-candidates", Some(&json!({ "rule": "draw" })), &etag).ok();
+    tour.advance_to("vote");
+}

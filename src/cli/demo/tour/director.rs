@@ -165,6 +165,7 @@ impl<'a> Director<'a> {
                 paperwork::register(stage, &election.visitor)
             }
             Position::Nominated => self.handle_nominations(stage, &election.visitor),
+            Position::Drawing => paperwork::finish_draw(stage),
             Position::Published => self.open_voting(stage, &election.visitor),
             Position::Vote => self.renew_slip(stage),
             Position::Voted => self.count(stage),

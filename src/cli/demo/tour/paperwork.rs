@@ -2,6 +2,7 @@
 //! does only what is left to do, because she may have done part of it in the staff console.
 
 use serde_json::{Value, json};
+use yepiao_api::state::clock::parse_rfc3339;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::language::Text;
 
@@ -15,6 +16,9 @@ use crate::cli::demo::stage::Stage;
 
 /// An invented number. The tour sends no SMS, and shows the codes on its pages instead.
 const PHONE: &str = "19900010501";
+
+/// An invented lottery result, in the format that the console suggests.
+const DRAW_SEED: &str = "03 08 11 19 25 31 + 07";
 
 pub(super) const NOT_ON_ROLL: Text = [
     "报名表上的房号和姓名不在名册上，或者这位业主已经报过名，所以筹备组退回了。",
@@ -169,5 +173,18 @@ pub(super) fn accept_rival(stage: &Stage<'_>, id: &str) -> Result<(), CommandErr
             _ => {}
         }
     }
+    Ok(())
+}
+
+/// Skips to the announced draw and enters its number, which the visitor could not look up anywhere.
+pub(super) fn finish_draw(stage: &Stage<'_>) -> Result<(), CommandError> {
+    let chair = stage.chair()?;
+    let (proposal, _) = chair.get(&stage.path("candidates"))?;
+    let draw = list(&proposal, "lots").last().unwrap_or(&Value::Null);
+
+    if let Some(known_at) = parse_rfc3339(&text(draw, "seed_from")) {
+        stage.advance_clock_to(known_at.as_millis())?;
+    }
+    chair.post(&stage.path("candidates/lots/seed"), &json!({ "seed": DRAW_SEED }))?;
     Ok(())
 }

@@ -12,13 +12,13 @@ use yepiao_flows::{Context, Error, Result, ResultExt as _};
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::voting::nomination::{self, Nomination, NominationStatus};
-use yepiao_store::voting::{log, voter};
+use yepiao_store::voting::{candidate_draw, log, voter};
 
 use super::roll::Owner;
 use super::visit::{Election, OwnSlip, RollChoice, State, Turnout};
 
-/// Where the visitor is. At `Registered`, `Nominated`, `Published` and `Voted`, the simulated people
-/// have work to do.
+/// Where the visitor is. At `Registered`, `Nominated`, `Drawing`, `Published` and `Voted`, the
+/// simulated people have work to do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Position {
@@ -29,6 +29,8 @@ pub(super) enum Position {
     Nominate,
     Nominated,
     Review,
+    /// A public draw of the candidates' order is waiting for its number.
+    Drawing,
     Published,
     Vote,
     Voted,
@@ -100,6 +102,7 @@ pub(super) fn locate(
 
     let position = match phase {
         Phase::Draft | Phase::RollPublished => Position::Registered,
+        Phase::Nominating if is_draw_pending(ctx, &poll)? => Position::Drawing,
         Phase::Nominating => locate_before_publishing(election, &submissions),
         Phase::CandidatesPublished | Phase::Announced => Position::Published,
         Phase::Open if demo::load_stage(ctx, &poll)? == TourStage::Voting => {
@@ -114,6 +117,10 @@ pub(super) fn locate(
         Phase::Cancelled => Position::Stopped,
     };
     Ok((position, Some(report)))
+}
+
+fn is_draw_pending(ctx: &mut Context<'_>, poll: &PollId) -> Result<bool> {
+    Ok(candidate_draw::all(ctx.conn, poll)?.last().is_some_and(|draw| draw.seed.is_none()))
 }
 
 fn locate_before_publishing(election: &Election, submissions: &Submissions) -> Position {

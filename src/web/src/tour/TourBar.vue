@@ -43,7 +43,7 @@ const isOnTrack = computed(() => {
 
 // The console has no receipt whose button could lead on.
 watch(position, (now, before) => {
-  const hasDecided = before === 'review' && (now === 'published' || now === 'nominated');
+  const hasDecided = before === 'review' && now !== undefined && MEANINGS[now].work !== undefined;
   if (hasDecided && location.pathname === '/desk') location.assign(CONTINUE_TOUR);
 });
 </script>

@@ -15,6 +15,7 @@ export type Position =
   | 'nominate'
   | 'nominated'
   | 'review'
+  | 'drawing'
   | 'published'
   | 'vote'
   | 'voted'

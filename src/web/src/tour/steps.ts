@@ -96,6 +96,12 @@ export const MEANINGS: Readonly<Record<Position, Meaning>> = {
     heading: bilingual('该公布候选人了', 'It is time to publish the candidates'),
     action: bilingual('回到候选人', 'Back to the candidates'),
   },
+  drawing: {
+    step: 2,
+    heading: bilingual('抽签已经公告', 'The draw is announced'),
+    action: bilingual('跳到开奖以后', 'Skip to the draw'),
+    work: bilingual('正在跳到开奖以后，填上模拟的号码……', 'Skipping ahead to the draw, and entering an invented number…'),
+  },
   published: {
     step: 2,
     heading: bilingual('候选人公布了', 'The candidates are published'),

@@ -108,7 +108,11 @@ export function goOn(replacesPage = false): Promise<void> {
     if (!MEANINGS[before.position].work && before.position !== 'vote') return prepareScreen(before);
 
     const after = await order({ order: 'advance' });
-    return after.failure ? undefined : prepareScreen(after);
+    if (after.failure) return undefined;
+
+    const screen = await prepareScreen(after);
+    // The drawn order is shown in the dialog where the draw was announced.
+    return before.position === 'drawing' && after.position === 'review' ? `${screen ?? ''}/publish` : screen;
   }
 
   return act(TEXTS.opening, work, replacesPage);
