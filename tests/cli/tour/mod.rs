@@ -214,3 +214,18 @@ fn the_tour_skips_the_wait_for_a_public_draw() {
     tour.as_chair("/publish-candidates", Some(&json!({ "rule": "draw" })), &etag).ok();
     tour.advance_to("vote");
 }
+
+#[test]
+fn a_visitor_with_the_name_of_the_chair_or_a_reviewer_can_accept_her_nomination() {
+    for name in ["Zhou Shuhua", "Sun Lixin"] {
+        let tour = Tour::start();
+        tour.order(&json!({ "order": "sample" }));
+        tour.register(&json!({ "name": name }));
+        tour.advance_to("nominate");
+
+        let nomination = tour.nominate();
+        tour.advance_to("review");
+        tour.review(&nomination, &json!({ "verdict": "accept" }));
+        assert!(tour.publish().contains(&name.to_owned()));
+    }
+}

@@ -185,6 +185,7 @@ impl<'a> Director<'a> {
                 reviews.push(paperwork::review_for_visitor(stage, &id)?);
             }
         }
+        paperwork::confirm_namesakes(stage)?;
 
         let reviewed = paperwork::list_in_review(stage)?;
         self.visit.update_election(|election| election.reviewed.extend(reviewed));

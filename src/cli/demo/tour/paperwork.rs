@@ -77,23 +77,22 @@ pub(super) enum Review {
 /// Leaves the decision to the visitor, who acts as the chair. One colleague accepts the nomination
 /// before her. If her verdict does not settle it, another agrees with her.
 pub(super) fn review_for_visitor(stage: &Stage<'_>, id: &str) -> Result<Review, CommandError> {
-    let [first, second] = stage.reviewers()?;
+    let [first, _] = stage.reviewers()?;
     let path = stage.path(&format!("nominations/{id}"));
     let (details, etag) = first.look(&path)?;
 
     if matches!(text(&details, "form_state").as_str(), "unmatched" | "duplicate") {
         let reason = json!({ "reason": stage.write(NOT_ON_ROLL) });
-        first.send("POST", &format!("{path}/dismiss"), &etag, &reason)?;
+        post_as_colleague(stage, &format!("{path}/dismiss"), &etag, &reason)?;
         return Ok(Review::Returned);
     }
 
     let nominee = details.get("nominee").unwrap_or(&Value::Null);
     let reviews = list(nominee, "reviews");
-    let (colleague, model) = match find_chairs_review(stage, &path, reviews)? {
-        Some(own_review) => (second, Some(own_review)),
-        None if reviews.is_empty() => (first, None),
-        None => return Ok(Review::Done),
-    };
+    let model = find_chairs_review(stage, &path, reviews)?;
+    if model.is_none() && !reviews.is_empty() {
+        return Ok(Review::Done);
+    }
 
     let saw_document = nominee.get("identified_by_code") != Some(&Value::Bool(true));
     let review = match model.filter(|review| review.get("accepts") == Some(&Value::Bool(false))) {
@@ -106,8 +105,43 @@ pub(super) fn review_for_visitor(stage: &Stage<'_>, id: &str) -> Result<Review, 
         None => json!({ "verdict": "accept", "saw_document": saw_document }),
     };
 
-    colleague.send("POST", &format!("{path}/reviews"), &etag, &review)?;
+    post_as_colleague(stage, &format!("{path}/reviews"), &etag, &review)?;
     Ok(Review::Done)
+}
+
+/// Acts as the first reviewer, or as the second if the first has had his turn or has the nominee's
+/// name.
+fn post_as_colleague(
+    stage: &Stage<'_>,
+    path: &str,
+    etag: &str,
+    body: &Value,
+) -> Result<Value, CommandError> {
+    let [first, second] = stage.reviewers()?;
+
+    match first.send("POST", path, etag, body) {
+        Err(refused) if matches!(refused.code.as_str(), "reviewed_twice" | "staff_namesake") => {
+            Ok(second.send("POST", path, etag, body)?)
+        }
+        response => Ok(response?),
+    }
+}
+
+/// Confirms that the visitor is not the staff member whose name she has typed as her own.
+pub(super) fn confirm_namesakes(stage: &Stage<'_>) -> Result<(), CommandError> {
+    // Nobody can confirm this about themselves, so both reviewers take a turn.
+    for colleague in stage.reviewers()? {
+        let (open, _) = colleague.get(&stage.path("staff-questions"))?;
+
+        for question in list(&open, "questions") {
+            let can_confirm = question.get("can_confirm") == Some(&Value::Bool(true));
+            if can_confirm && text(question, "kind") == "namesake" {
+                let answer = json!({ "question": text(question, "id") });
+                colleague.post(&stage.path("staff-questions/confirm"), &answer)?;
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Reads the review as the chair, because a colleague who has yet to review cannot see its verdict.
