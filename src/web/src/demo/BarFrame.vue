@@ -1,14 +1,12 @@
 <script setup lang="ts">
 /** The bar that the demo and the tour show above every page, with its menu and the simulated SMS. */
 import './demo.css';
-import { dismissSimulatedSms } from './sms.ts';
 import SmsCard from './SmsCard.vue';
 
 defineProps<{ tag: string; showsSms: boolean }>();
 const isOpen = defineModel<boolean>({ required: true });
 
 document.documentElement.classList.add('with-demo-bar');
-dismissSimulatedSms().catch(() => undefined);
 </script>
 
 <template>

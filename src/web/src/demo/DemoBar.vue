@@ -11,6 +11,7 @@ import { locale, type Bilingual } from '../i18n/index.ts';
 import BarFrame from './BarFrame.vue';
 import { findNextAction, RESTART } from './guidance.ts';
 import RoleMenu from './RoleMenu.vue';
+import { dismissSimulatedSms } from './sms.ts';
 import { refreshProgress, restart, tour } from './tour.ts';
 import { TEXTS } from './words.ts';
 
@@ -18,6 +19,7 @@ import { TEXTS } from './words.ts';
 const t = (words: Bilingual): string => words[locale.value];
 const page = location.pathname.split('/')[1] ?? '';
 const isOpen = ref(false);
+dismissSimulatedSms().catch(() => undefined);
 
 function refresh(): void {
   // If this fails, the bar offers no step. The page itself reports that the server is unreachable.

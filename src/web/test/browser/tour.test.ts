@@ -290,3 +290,41 @@ test('leads on after detours, reloads and a rejection, and asks before starting 
     expect(await countHeldPhotos(page)).toBe(0);
   });
 });
+
+test('leads on in a second tab, and through a public draw', async ({ browser }) => {
+  const tour = await startTour();
+  const { page, context } = await open(browser, `${tour.origin}/`, LAPTOP);
+  const first = new Visitor(page, 'first-tab');
+  await first.press(/用 60 户示例开始/);
+  await first.register();
+  await first.goOn();
+  await first.see(/我承诺/, 'nominate');
+
+  const second = new Visitor(await context.newPage(), 'second-tab');
+  await second.page.goto(`${tour.origin}/`);
+  await second.press(/去报名参选/);
+  await second.nominate();
+  await second.goOn();
+
+  await test.step('the tour skips the wait for the draw', async () => {
+    await second.press(/^通过$/);
+    await second.follow(/公布候选人/);
+    await second.page.getByLabel('公开抽签').check();
+    await second.press(/公告抽签/);
+    await second.page.getByRole('dialog').last().getByRole('button', { name: '公告抽签' }).last().click();
+
+    await second.page.getByText('03 08 11 19 25 31 + 07', { exact: true }).waitFor();
+    await second.press(/公布这 7 位/);
+    await second.see(/您的投票通知单到了/, 'slip');
+  });
+
+  await test.step('a new tab shows the code that another tab has asked for', async () => {
+    await second.follow(/在这里投票/);
+    await second.goOn();
+    const code = await second.page.locator('.demo-sms b').innerText();
+
+    const third = await context.newPage();
+    await third.goto(`${tour.origin}/`);
+    await expect(third.locator('.tour-sms b')).toHaveText(code);
+  });
+});

@@ -10,7 +10,7 @@
 //! | `POST owner-sessions` | Sets the My Home cookie for the given `unit` and `name`. |
 //! | `POST slips` | Returns an unused slip, with its `url` and `serial`. |
 //! | `GET slips/{serial}` | Reports whether the slip is still `unused`. |
-//! | `GET sms` | Returns the latest SMS code. |
+//! | `GET sms` | Returns the latest SMS code, unless it has expired. |
 //! | `POST close` | Skips to the end of voting. |
 //! | `POST count` | Counts and publishes the result, inventing the choices on paper ballots. |
 //! | `POST restart` | Deletes the database and starts again. |
@@ -40,6 +40,7 @@ use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::serial::Serial;
 use yepiao_flows::accounts::{sign_in, staff};
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
+use yepiao_flows::owners::codes::CODE_TTL;
 use yepiao_flows::owners::{pass, remembered};
 use yepiao_flows::upkeep::demo::{self, TourStage};
 use yepiao_flows::{Error, Refusal};
@@ -243,9 +244,11 @@ fn get_slip_status(call: Call, path: PathParams<SlipPath>, tour: &Tour) -> Pendi
 
 async fn get_latest_code_sms(call: Call) -> Answer {
     let messages = call.service().sms().outbox().map(Outbox::messages).unwrap_or_default();
+    let oldest_valid = call.service().now() - CODE_TTL;
     let newest_sms = messages
         .iter()
         .rev()
+        .filter(|sms| sms.at > oldest_valid)
         .find_map(|sms| Some(DemoSms { id: &sms.id, text: &sms.text, code: sms.code()? }));
     Ok(HttpResponse::Ok().json(newest_sms))
 }

@@ -20,7 +20,7 @@ pub struct TestMessage {
     phone: String,
     pub text: String,
     /// When the message was sent.
-    at: Timestamp,
+    pub at: Timestamp,
 }
 
 impl TestMessage {

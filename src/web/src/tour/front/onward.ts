@@ -1,5 +1,6 @@
 /** Opens the real screen for the visitor's next step, with sample answers in its form. */
 import { fetchJson } from '../../base/api.ts';
+import { fetchDemo } from '../../base/demo.ts';
 import { saveIdentity } from '../../base/identity/identity.ts';
 import { useSession } from '../../base/identity/session.ts';
 import { forgetSms, loadSms } from '../../demo/sms.ts';
@@ -15,6 +16,8 @@ import { MEANINGS } from '../steps.ts';
 
 /** An invented number. The tour sends no SMS. */
 const PHONE = '19900010501';
+/** The server makes an owner wait a minute between two codes. */
+const CODE_WAIT_SECONDS = 61;
 const SMS_ATTEMPTS = 50;
 const SMS_INTERVAL_MS = 100;
 
@@ -58,6 +61,8 @@ async function signIn({ community, visitor }: Election): Promise<void> {
     const sms = await loadSms();
     if (sms) {
       await session.signIn({ ...visitor, challenge, code: sms.code }, false, () => ({}));
+      // Another tab needs a code of its own, and would be refused one.
+      await fetchDemo('test-clock', { seconds: CODE_WAIT_SECONDS });
       return forgetSms();
     }
     await new Promise((resolve) => setTimeout(resolve, SMS_INTERVAL_MS));
