@@ -100,7 +100,10 @@ export const MEANINGS: Readonly<Record<Position, Meaning>> = {
     step: 2,
     heading: bilingual('抽签已经公告', 'The draw is announced'),
     action: bilingual('跳到开奖以后', 'Skip to the draw'),
-    work: bilingual('正在跳到开奖以后，填上模拟的号码……', 'Skipping ahead to the draw, and entering an invented number…'),
+    work: bilingual(
+      '正在跳到开奖以后，填上模拟的号码……',
+      'Skipping ahead to the draw, and entering an invented number…',
+    ),
   },
   published: {
     step: 2,

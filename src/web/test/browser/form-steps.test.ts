@@ -516,5 +516,8 @@ test('a dismissed form’s name is corrected without filling it in again', async
   await phone.getByRole('button', { name: '保存修改' }).click();
 
   await phone.getByText('照片已经收到').waitFor();
-  expect(await readForm(stage, id)).toMatchObject({ form_state: 'ready', nominee: { form: { name: NAME, resume: RESUME } } });
+  expect(await readForm(stage, id)).toMatchObject({
+    form_state: 'ready',
+    nominee: { form: { name: NAME, resume: RESUME } },
+  });
 });

@@ -18,7 +18,12 @@ import { TEXTS } from './form-words.ts';
 import NominationSteps from './NominationSteps.vue';
 import { correctForm, toUncheckedForm, updateForm, type Nomination } from './requests.ts';
 
-const { poll, own, secret, reload } = defineProps<{ poll: Poll; own: Nomination; secret: string; reload: () => Promise<void> }>();
+const { poll, own, secret, reload } = defineProps<{
+  poll: Poll;
+  own: Nomination;
+  secret: string;
+  reload: () => Promise<void>;
+}>();
 const emit = defineEmits<{ close: []; saved: [SentForm]; stale: [] }>();
 
 const draft = `nomination.edit.${own.number}`;
@@ -54,7 +59,12 @@ async function submit(): Promise<void> {
   emit('saved', { ...toSentForm(own.number, sender.name, photos.release(), false), showsReceipt: false });
 }
 
-const steps = useSteps<StepName>(draft, canCorrectSender ? [toSenderStep(sender), ...listSteps(answers)] : listSteps(answers), submit, 'preview');
+const steps = useSteps<StepName>(
+  draft,
+  canCorrectSender ? [toSenderStep(sender), ...listSteps(answers)] : listSteps(answers),
+  submit,
+  'preview',
+);
 
 function discard(): void {
   for (const { id } of photos.list) photos.remove(id);
@@ -87,7 +97,11 @@ function discard(): void {
         :phone-remark="TEXTS.phoneRemark"
       />
     </template>
-    <template #check><p class="panel" :class="{ warn: isPublished }">{{ t(isPublished ? TEXTS.publishesAgain : TEXTS.reviewsAgain) }}</p></template>
+    <template #check>
+      <p class="panel" :class="{ warn: isPublished }">
+        {{ t(isPublished ? TEXTS.publishesAgain : TEXTS.reviewsAgain) }}
+      </p>
+    </template>
     <template #every>
       <p class="centre"><button type="button" class="quiet" @click="discard">{{ t(TEXTS.discardChanges) }}</button></p>
     </template>

@@ -77,11 +77,18 @@ const basics = computed<string>(() => {
     <StatementsStep v-else-if="steps.current === 'statements'" v-model="answers" :wrong="steps.wrong" />
     <BasicsStep v-else-if="steps.current === 'basics'" v-model="answers" :wrong="steps.wrong" />
     <ProfileStep v-else-if="steps.current === 'profile'" v-model="answers" :wrong="steps.wrong" />
-    <PortraitStep v-else-if="steps.current === 'portrait'" :photos="photos" :has-earlier-photo="hasEarlierPhoto === true" @skip="steps.next" />
+    <PortraitStep
+      v-else-if="steps.current === 'portrait'"
+      :photos="photos"
+      :has-earlier-photo="hasEarlierPhoto === true"
+      @skip="steps.next"
+    />
     <template v-else-if="steps.current === 'preview'">
       <PreviewCard :nominee="nominee" :answers="answers" :photo="portrait" />
       <p class="preview-links">
-        <button v-if="$slots['sender']" type="button" class="quiet" @click="steps.edit('sender')">{{ t(TEXTS.changeSender) }}</button>
+        <button v-if="$slots['sender']" type="button" class="quiet" @click="steps.edit('sender')">
+          {{ t(TEXTS.changeSender) }}
+        </button>
         <button type="button" class="quiet" @click="steps.edit('portrait')">
           {{ t(portrait || hasEarlierPhoto ? TEXTS.changePhoto : TEXTS.addPhoto) }}
         </button>

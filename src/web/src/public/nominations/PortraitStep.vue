@@ -26,6 +26,8 @@ function skip(id: string): void {
   <p v-if="photos.complaint" class="panel bad" role="alert">{{ t(photos.complaint) }}</p>
   <PhotoPick camera="user" :take-label="t(portrait ? TEXTS.retake : STEP_TEXTS.takePhoto)" @picked="photos.add" />
   <p v-if="portrait" class="centre">
-    <button type="button" class="quiet" @click="skip(portrait.id)">{{ t(hasEarlierPhoto ? TEXTS.keepPhoto : STEP_TEXTS.withoutPhoto) }}</button>
+    <button type="button" class="quiet" @click="skip(portrait.id)">
+      {{ t(hasEarlierPhoto ? TEXTS.keepPhoto : STEP_TEXTS.withoutPhoto) }}
+    </button>
   </p>
 </template>

@@ -37,7 +37,11 @@ export const toUncheckedForm = ({ unit, name, phone }: Sender, answers: Answers)
   form: toForm(answers),
 });
 
-export const correctForm = ({ number, version }: Nomination, secret: string, body: Schema<'NewUncheckedForm'>): Promise<Nomination> =>
+export const correctForm = (
+  { number, version }: Nomination,
+  secret: string,
+  body: Schema<'NewUncheckedForm'>,
+): Promise<Nomination> =>
   fetchJson(`nominations/${encodeURIComponent(number)}/form`, {
     method: 'PUT',
     body,
