@@ -308,7 +308,7 @@ pub(super) const TABLE: &[RouteCase] = &[
         body: |_| form(),
         status: 200,
     },
-    // This nominee entered a code.
+    // This nomination was entered on paper, so it is linked to the roll.
     RouteCase {
         method: "PUT",
         path: "/api/v1/public/nominations/{number}/form",

@@ -205,7 +205,7 @@ pub fn check_unchanged(
 /// Records that a staff member checked the nominee's identity document. For a recommendation, it
 /// also records the nominee's written consent: `signed` is the form that the nominee signed.
 ///
-/// An unchecked form becomes a nomination, so the check counts only for the owner whom it names now.
+/// An unchecked form becomes a nomination, so the check stays with the owner whom it names now.
 pub fn record_id_check(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
