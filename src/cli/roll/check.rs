@@ -72,6 +72,12 @@ pub(super) fn command(lang: Language) -> Command {
                      with masked ID numbers (repeatable)",
                 )),
         )
+        .arg(Arg::new("without-names").long("without-names").action(ArgAction::SetTrue).help(
+            lang.pick(
+                "没有姓名的房屋也收，记作业主不详",
+                "accept rows without a name, as flats whose owner is unknown",
+            ),
+        ))
         .arg(Arg::new("rules").long("rules").value_name(lang.pick("规则", "PROFILE")).help(
             lang.pick(
                 "规则：national（默认）、jilin-changchun 等地方的名称，或 rules.toml 文件",
@@ -132,13 +138,21 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let words = matches.get_many::<WordMeaning>("word").into_iter().flatten().cloned().collect();
     let estate = Estate { words, flats: Vec::new() };
     let counting = load_rules(matches, lang)?;
-    let decisions = load_decisions(matches, lang)?;
+    let mut decisions = load_decisions(matches, lang)?;
     let today = today(lang)?;
 
     let bytes = zeroize::Zeroizing::new(files::read(path, lang)?);
     let found = read(&bytes).and_then(|mut book| {
         book.accept_without_ids();
-        let preview = preview(&book, &Mapping(mapping), &decisions, counting, today, &estate)?;
+        let mapping = Mapping(mapping);
+        let review =
+            |decisions: &[Decision]| preview(&book, &mapping, decisions, counting, today, &estate);
+        if matches.get_flag("without-names") {
+            let accepted = review(&decisions)?.accept_missing_names();
+            decisions.extend(accepted);
+        }
+
+        let preview = review(&decisions)?;
         check_names_are_unmasked(&book, &preview.layouts)?;
         Ok(preview)
     });

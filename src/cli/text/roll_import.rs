@@ -32,7 +32,7 @@ impl Chinese for ImportRefusal {
             }
             Self::Damaged => "表格已损坏；请打开它，重新保存一次".to_owned(),
             Self::NoColumns => {
-                "找不到写着列名的一行（至少要有房号、面积、权利人姓名）；可用 --map 说明".to_owned()
+                "找不到写着列名的一行（至少要有房号和面积）；可用 --map 说明".to_owned()
             }
             Self::MaskedNames => {
                 "姓名不全（如“王**”），像是从业票导出的表格；请用写着全名的原文件".to_owned()

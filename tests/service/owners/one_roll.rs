@@ -333,10 +333,10 @@ fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
     let upload = election
         .chair
         .request("POST", &imports)
-        .raw("text/csv", "楼栋,房号,建筑面积\n1,101,90.5\n".as_bytes())
+        .raw("text/csv", "楼栋,房号,业主姓名\n1,101,张三\n".as_bytes())
         .send();
     assert!(
-        upload.problem(422, "roll_file_no_columns").to_string().contains("没有业主姓名"),
+        upload.problem(422, "roll_file_no_columns").to_string().contains("没有面积"),
         "{}",
         upload.text
     );

@@ -208,6 +208,12 @@ impl Preview {
             && self.open_row(at).is_none_or(|row| !row.doubts.unconfirmable.contains(&code))
     }
 
+    /// The decisions that accept every row without a name as a flat whose owner is unknown.
+    pub fn accept_missing_names(&self) -> Vec<Decision> {
+        let nameless = self.waiting.iter().filter(|wait| wait.code == RowCode::OwnerMissing);
+        nameless.flat_map(|wait| offer_unknown_owner(wait.at).decisions).collect()
+    }
+
     /// The reason for which a row belongs to a cause.
     pub fn find_reason(&self, cause: &Cause, at: RowPosition) -> Option<&Waiting> {
         self.list_reasons(at).find(|wait| wait.code == cause.code)

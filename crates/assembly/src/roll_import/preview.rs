@@ -19,7 +19,7 @@ use super::doubt::OpenRow;
 use super::draft::Draft;
 use super::estate::Estate;
 use super::field::Field;
-use super::layout::{Layout, Mapping, recognise, resolve_expiry_marks};
+use super::layout::{Layout, Mapping, Mark, recognise, resolve_expiry_marks};
 use super::notes::Note;
 use super::reading::Reading;
 use super::sheet::{Book, ImportRefusal};
@@ -198,6 +198,16 @@ impl Preview {
     pub fn build_roll(&self) -> Result<Roll, Vec<RollFault>> {
         let holders: Vec<&HolderRow> = self.taken.iter().map(|taken| &taken.row).collect();
         Roll::build_borrowed(&holders, self.counting)
+    }
+
+    /// The accepted units whose row says that the owner has sold or died.
+    pub fn list_vacated_units(&self) -> impl Iterator<Item = &UnitAddress> {
+        let is_vacated = |holder: &&ImportedHolder| {
+            let layout = self.layouts.get(holder.at.table);
+            let mark = layout.and_then(|layout| layout.marks.get(&holder.at.line));
+            matches!(mark, Some(Mark::Outdated(_) | Mark::Deceased))
+        };
+        self.taken.iter().filter(is_vacated).map(|holder| &holder.row.address)
     }
 
     /// Notes on assumptions and skipped content, with warnings first.

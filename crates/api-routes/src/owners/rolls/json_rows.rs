@@ -54,8 +54,9 @@ struct OwnerRow {
     area_basis: Option<String>,
     /// The number of the title deed.
     certificate: Option<String>,
-    /// The owner's name.
-    name: String,
+    /// The owner's name. Rows without one need a single decision for all of them: the answer
+    /// `owner_unknown` with `alike`. They never remove a name that the roll has.
+    name: Option<String>,
     /// The kind of ID document in Chinese, such as `护照`. ID cards and companies do not need it.
     id_kind: Option<String>,
     /// The number of the ID document. A row without one needs review.
@@ -89,7 +90,7 @@ impl OwnerRow {
             (Field::Area, Some(square_metres)),
             (Field::AreaBasis, self.area_basis),
             (Field::Certificate, self.certificate),
-            (Field::Name, Some(self.name)),
+            (Field::Name, self.name),
             (Field::IdKind, self.id_kind),
             (Field::IdNumber, self.id_number),
             (Field::Phone, self.phone),

@@ -9,8 +9,8 @@ use crate::roll_import::sheet::{Book, Line};
 /// The number of lines searched for headings in each sheet.
 const HEADING_SEARCH_LINES: usize = 40;
 
-/// The required columns, with their display names.
-const REQUIRED_COLUMNS: [(&[Field], Text); 3] = [
+/// The columns by which a roll is recognised, with their display names. Only the last is optional.
+const MAIN_COLUMNS: [(&[Field], Text); 3] = [
     (&[Field::Room, Field::Address], ["房号", "room"]),
     (&[Field::Area], ["面积", "area"]),
     (&[Field::Name], ["业主姓名", "owner"]),
@@ -22,7 +22,7 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
     let find_needed = |line: &Line| {
         let fields: Vec<Field> =
             line.cells.iter().filter_map(|cell| Meaning::of(&cell.text).field()).collect();
-        REQUIRED_COLUMNS.map(|(wanted, _)| {
+        MAIN_COLUMNS.map(|(wanted, _)| {
             fields.len() > 1 && wanted.iter().any(|field| fields.contains(field))
         })
     };
@@ -33,15 +33,16 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
     let found = lines.map(|(sheet, line)| (sheet, line, find_needed(line)));
     let (sheet, line, has) =
         found.min_by_key(|(_, _, has)| has.iter().filter(|has| !**has).count())?;
-    if !(has.contains(&true) && has.contains(&false)) {
+    let [has_room, has_area, _] = has;
+    if !has.contains(&true) || (has_room && has_area) {
         return None;
     }
 
     let list = |wanted: bool, english: &str| {
-        let names = REQUIRED_COLUMNS
+        let names = MAIN_COLUMNS
             .iter()
             .zip(has)
-            .filter(|(_, has)| *has == wanted)
+            .filter(|((fields, _), has)| *has == wanted && (wanted || !fields.contains(&Field::Name)))
             .map(|((_, [zh, en]), _)| (*zh, *en));
         let (zh, en): (Vec<&str>, Vec<&str>) = names.unzip();
         (zh.join("、"), en.join(english))

@@ -59,6 +59,17 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
         }
     }
 
+    // Beside a table with owners, one without them is more likely a price list or a summary.
+    if layouts.is_empty() {
+        let has_only_flats = |layout: &mut Layout| {
+            layout.heading_line.is_some() && !layout.has(Field::Name) && lists_flats(book, layout)
+        };
+        layouts.extend(unread.extract_if(.., has_only_flats));
+        if let Some(first) = layouts.first_mut() {
+            first.notes.push(Note::names_absent());
+        }
+    }
+
     for layout in &mut layouts {
         layout.notes.extend(describe_columns(book, layout));
     }
@@ -132,6 +143,10 @@ fn rebuild_layout(
 }
 
 fn is_roll(book: &Book, layout: &Layout) -> bool {
+    layout.has(Field::Name) && lists_flats(book, layout)
+}
+
+fn lists_flats(book: &Book, layout: &Layout) -> bool {
     let has_villas = || {
         let is_villa = |index| {
             layout.has(Field::IdNumber)
@@ -139,8 +154,7 @@ fn is_roll(book: &Book, layout: &Layout) -> bool {
         };
         layout.of(Field::Building).any(is_villa)
     };
-    layout.has(Field::Name)
-        && layout.has(Field::Area)
+    layout.has(Field::Area)
         && (layout.has(Field::Room) || layout.has(Field::Address) || has_villas())
 }
 

@@ -119,9 +119,8 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
     };
     let rooms = [Field::Room, Field::Address];
     let unit: &[Field] = if has(0..columns.len(), &rooms) { &rooms } else { &[Field::Stair] };
-    let is_list = |range: Range<usize>| {
-        [unit, &[Field::Name], &[Field::Area]].iter().all(|fields| has(range.clone(), fields))
-    };
+    let has_flats = |range: Range<usize>| has(range.clone(), unit) && has(range, &[Field::Area]);
+    let is_list = |range: Range<usize>| has_flats(range.clone()) && has(range, &[Field::Name]);
     let is_wide = |own: &Meaning| {
         matches!(
             own,
@@ -136,7 +135,16 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
             && columns.get(start).is_some_and(|first| first.heading == column.heading);
         let begins =
             again || is_wide(own) || matches!(own, Meaning::Field(Field::Room | Field::Address, _));
-        if begins && is_list(start..index) && is_list(index..columns.len()) {
+        // Without names, only a repeated heading tells a second table from a flat's parking space.
+        let is_split = if has(0..columns.len(), &[Field::Name]) {
+            is_list(start..index) && is_list(index..columns.len())
+        } else {
+            let earlier = columns.get(start..index).unwrap_or_default();
+            earlier.iter().any(|other| other.heading == column.heading)
+                && has_flats(start..index)
+                && has_flats(index..columns.len())
+        };
+        if begins && is_split {
             blocks.push(start..index);
             start = index;
         }
@@ -189,13 +197,24 @@ fn find_headers(lines: &[Line], mapping: &Mapping, limit: usize) -> Vec<Header> 
             .take(HEADING_SEARCH_LINES)
             .take_while(|line| !has_figures(line))
             .enumerate()
-            .find(|(_, line)| is_explained(line));
+            .find(|(_, line)| is_explained(line) || has_only_flat_and_area(line));
         heads.extend(found.map(|(index, line)| Header {
             lines: index..index.saturating_add(1),
             headings: single_line_headings(line),
         }));
     }
     heads
+}
+
+/// Whether a line heads the shortest possible list. Two headings are too few to start a table in a
+/// sheet that has others.
+fn has_only_flat_and_area(line: &Line) -> bool {
+    let filled = line.cells.iter().filter(|cell| !cell.is_blank());
+    let fields: Vec<Option<Field>> = filled
+        .map(|cell| Meaning::of(&cell.text).field())
+        .filter(|field| *field != Some(Field::Ignored))
+        .collect();
+    matches!(fields.as_slice(), [Some(Field::Room | Field::Address), Some(Field::Area)])
 }
 
 /// Parses a one-line or two-line header starting at this line.

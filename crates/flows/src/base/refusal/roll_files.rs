@@ -61,8 +61,8 @@ pub(super) fn describe_roll_file(fault: ImportRefusal) -> Description {
             422,
             "roll_file_no_columns",
             [
-                "找不到列名；至少要有房号、面积、权利人三列，可以用模板",
-                "No column headings were found. The file needs columns for flat, area and owner, as in the template"
+                "找不到列名；至少要有房号、面积两列，可以用模板",
+                "No column headings were found. The file needs columns for flat and area, as in the template"
             ]
         ).into(),
         ImportRefusal::MaskedNames => (

@@ -136,7 +136,7 @@ pub(super) fn carry_decisions(
         carry_identities(ctx, base, units, phones, Owner::is_merged)?;
     }
 
-    carry_changes(ctx, base, units, phones, overwritten)
+    carry_changes(ctx, base, units, phones, overwritten, &preview.list_vacated_units().collect())
 }
 
 /// Refuses an open import that cannot be completed now, whatever its rows are. Returns the version

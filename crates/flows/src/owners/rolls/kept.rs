@@ -3,7 +3,7 @@
 //!
 //! The property company's file usually lags behind the owners' own documents. If it shows a value as
 //! it was before a change, the file is out of date and the roll keeps its own. Any other value is
-//! news, such as a sale.
+//! news, such as a sale. A missing name is not a value, so it never replaces one.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -28,6 +28,7 @@ type Units = BTreeMap<String, Unit>;
 #[derive(Clone, Copy)]
 enum Lag {
     Owners,
+    Names,
     IdNumbers,
     Death,
     Area { in_file: u64, on_roll: u64 },
@@ -42,6 +43,7 @@ impl Lag {
     fn describe(self) -> Text<String> {
         let text = match self {
             Self::Owners => ["文件里还是以前的业主", "the file has the former owners"],
+            Self::Names => ["文件里没有业主姓名", "the file names no owner"],
             Self::IdNumbers => {
                 ["文件里没有后来补上的证件号码", "the file lacks an ID number that was added later"]
             }
@@ -95,25 +97,27 @@ impl KeptUnit {
 
     fn has_owners_from_roll(&self) -> bool {
         self.lags.iter().any(|lag| {
-            matches!(lag, Lag::Owners | Lag::IdNumbers | Lag::AddedUnit | Lag::LaterRegistration)
+            matches!(lag, Lag::Owners | Lag::Names | Lag::IdNumbers | Lag::AddedUnit | Lag::LaterRegistration)
         })
     }
 }
 
 /// Brings a file's units up to date, and lists the affected ones. For the `overwritten` units, staff
-/// have chosen the file, so only registrations are kept.
+/// have chosen the file, so only registrations are kept. For the `vacated` units, the file says that
+/// the owner has sold or died.
 pub(super) fn carry_changes(
     ctx: &mut Context<'_>,
     base: &Version,
     units: &mut Vec<Unit>,
     phones: &mut GivenPhones,
     overwritten: &HashSet<UnitAddress>,
+    vacated: &HashSet<&UnitAddress>,
 ) -> Result<Vec<KeptUnit>> {
     let mut imported: Units = units.drain(..).map(|unit| (unit.address.sort_key(), unit)).collect();
 
     // Claims are amendments too. They come first, so that their warnings have a claim number.
-    let mut kept = keep_registrations(ctx, base, &mut imported)?;
-    kept.extend(keep_corrections(ctx, base, &mut imported, overwritten)?);
+    let mut kept = keep_registrations(ctx, base, &mut imported, vacated)?;
+    kept.extend(keep_corrections(ctx, base, &mut imported, overwritten, vacated)?);
 
     move_units(imported, &kept, units);
     if !kept.is_empty() {
@@ -163,12 +167,17 @@ fn keep_registrations(
     ctx: &mut Context<'_>,
     base: &Version,
     imported: &mut Units,
+    vacated: &HashSet<&UnitAddress>,
 ) -> Result<Vec<KeptUnit>> {
     let mut kept = Vec::new();
     for registration in registrations::load_all(ctx, base)? {
         let current = &registration.current;
         let key = current.address.sort_key();
         let lag = match imported.get_mut(&key) {
+            Some(unit) if registration.is_in_force() && omits_names(unit, current, vacated) => {
+                copy_owners(&mut unit.content, &current.content);
+                Lag::Names
+            }
             Some(unit) if registration.supersedes(&unit.content.owners) => {
                 copy_owners(&mut unit.content, &current.content);
                 Lag::Owners
@@ -193,6 +202,7 @@ fn keep_corrections(
     base: &Version,
     imported: &mut Units,
     overwritten: &HashSet<UnitAddress>,
+    vacated: &HashSet<&UnitAddress>,
 ) -> Result<Vec<KeptUnit>> {
     let edits = load_edits(ctx, &base.community_id)?;
     let mut unmatched: HashMap<&String, &mut Unit> =
@@ -204,7 +214,12 @@ fn keep_corrections(
         let Some(unit) = unmatched.remove(&key) else { return };
 
         let edits = edits.get(&key).map(Vec::as_slice).unwrap_or_default();
-        let lags = keep_values(&mut unit.content, &current, edits);
+        let mut lags = Vec::new();
+        if omits_names(unit, &current, vacated) {
+            copy_owners(&mut unit.content, &current.content);
+            lags.push(Lag::Names);
+        }
+        lags.extend(keep_values(&mut unit.content, &current, edits));
         if !lags.is_empty() {
             kept.push(KeptUnit { claim_number: None, unit: current.address, lags });
         }
@@ -220,6 +235,11 @@ fn keep_corrections(
         }
     }
     Ok(kept)
+}
+
+/// Whether the roll names a unit's owners, and the file says nothing about them.
+fn omits_names(file: &Unit, roll: &Unit, vacated: &HashSet<&UnitAddress>) -> bool {
+    file.content.is_nameless() && !roll.content.is_nameless() && !vacated.contains(&file.address)
 }
 
 /// What an amendment did to a unit that stayed on the roll.

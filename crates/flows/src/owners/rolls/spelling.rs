@@ -151,7 +151,7 @@ pub(super) fn check_import(
     let mut owners_stay = Vec::new();
     Unit::for_each_in_version(ctx, &base.community_id, base.number, |_, stored| {
         match new_units.remove(&stored.address) {
-            Some(unit) => owners_stay.push(share_an_owner(unit, &stored)),
+            Some(unit) => owners_stay.push(seems_unsold(unit, &stored)),
             None if keeps_other_units => kept.push(stored),
             None => {}
         }
@@ -214,6 +214,15 @@ fn may_be_same_unit(new: &Unit, old: &Unit) -> bool {
     listed::may_be_same_door(&new.address, &old.address)
         && share_an_owner(new, old)
         && buildings.iter().any(|name| address::part_of(name).is_none())
+}
+
+/// Where only one side has names, the area is all that can be compared.
+fn seems_unsold(new: &Unit, old: &Unit) -> bool {
+    if new.content.is_nameless() == old.content.is_nameless() {
+        share_an_owner(new, old)
+    } else {
+        new.content.area == old.content.area
+    }
 }
 
 fn share_an_owner(one: &Unit, other: &Unit) -> bool {

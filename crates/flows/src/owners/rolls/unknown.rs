@@ -66,7 +66,11 @@ impl Owner {
 impl UnitContent {
     /// Whether the roll names nobody who could vote for this unit.
     pub fn is_owner_unknown(&self) -> bool {
-        self.developer.is_none() && self.owners.iter().all(Owner::is_unknown)
+        self.developer.is_none() && self.is_nameless()
+    }
+
+    pub(crate) fn is_nameless(&self) -> bool {
+        self.owners.iter().all(Owner::is_unknown)
     }
 }
 

@@ -41,7 +41,8 @@ const cells = shallowRef<Schema<'WholeCell'>[]>();
 
 function choose(option: Option | undefined): void {
   chosenKey.value = option?.key ?? '';
-  isTicked.value = false;
+  // A file without names needs one answer, not one for each flat.
+  isTicked.value = asked.cause.code === 'owner_missing' && option?.answer?.kind === 'owner_unknown';
   problem.value = undefined;
 
   const unit = option?.typing?.row.unit;

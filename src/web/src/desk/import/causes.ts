@@ -198,6 +198,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   owner_missing: {
     name: bilingual('没有业主姓名', 'No owner'),
     question: ASK_OWNER,
+    means: bilingual('名册上已经有姓名的，不会被去掉', 'Names that are already on the roll are kept'),
     typing: { ...ENTER_OWNER, alike: true },
   },
   owner_deceased: { name: bilingual('业主已经去世', 'Owners who have died'), question: ASK_OWNER, typing: ENTER_OWNER },

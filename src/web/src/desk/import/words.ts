@@ -58,8 +58,8 @@ export const TEXTS = {
   ),
   reading: bilingual('正在读取', 'Reading'),
   noFile: bilingual(
-    '还没有名册？下载空白表，自己填或者请人填：',
-    'No roll yet? Fill in the blank spreadsheet, or ask someone else to fill it in:',
+    '还没有名册？下载空白表，自己填或者请人填。不知道姓名，只填房号和面积也可以：',
+    'No roll yet? Fill in the blank spreadsheet, or ask someone else to. Flats and areas are enough if you have no names:',
   ),
   template: bilingual('下载空白表', 'Download the template (in Chinese)'),
   templateName: bilingual('业主名册空白表', 'roll'),
