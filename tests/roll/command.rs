@@ -183,3 +183,21 @@ fn the_template_is_valid_and_never_overwrites_a_file() {
     assert_eq!(checked.status.code(), Some(0), "{}", text(&checked.stdout));
     assert_eq!(write().status.code(), Some(2), "nothing is overwritten");
 }
+
+#[test]
+fn a_file_without_names_is_accepted_with_one_option() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = "楼栋,房号,建筑面积\n1,101,80\n1,102,90.5\n";
+    std::fs::write(folder.path().join("flats.csv"), file).unwrap();
+
+    let held = yepiao(folder.path(), &["roll", "check", "flats.csv"]);
+    assert_eq!(held.status.code(), Some(1), "{}", text(&held.stderr));
+    assert!(text(&held.stdout).contains("--without-names"));
+
+    let output =
+        yepiao(folder.path(), &["roll", "check", "flats.csv", "--without-names", "--json"]);
+    assert_eq!(output.status.code(), Some(0), "{}", text(&output.stdout));
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(report["voters"], 2);
+    assert_eq!(report["total_area_centi_m2"], 17_050);
+}

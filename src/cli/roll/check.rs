@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use yepiao_assembly::roll_import::{
-    Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, WordMeaning,
+    Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, RowCode, WordMeaning,
     check_names_are_unmasked, describe_missing_columns, preview, read,
 };
 use yepiao_election::language::Language;
@@ -148,8 +148,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         let review =
             |decisions: &[Decision]| preview(&book, &mapping, decisions, counting, today, &estate);
         if matches.get_flag("without-names") {
-            let accepted = review(&decisions)?.accept_missing_names();
-            decisions.extend(accepted);
+            let waiting = review(&decisions)?.waiting;
+            let nameless = waiting.iter().filter(|wait| wait.code == RowCode::OwnerMissing);
+            decisions.extend(nameless.flat_map(|wait| Decision::mark_owner_unknown(wait.at)));
         }
 
         let preview = review(&decisions)?;

@@ -60,6 +60,10 @@ fn explain_review_reason(code: RowCode, topic: Option<Topic>, lang: Language) ->
             "several owners share one ID number; list the numbers in the same order as the \
              names, with 无 for any that are missing",
         ),
+        None if code == RowCode::OwnerMissing => lang.pick(
+            "没有权利人姓名；请补填，或者加上 --without-names，记作业主不详",
+            "the owner's name is missing; add it, or use --without-names to accept unknown owners",
+        ),
         Some(Topic::NumberTwice | Topic::NameComma | Topic::NameLines | Topic::NamePicture)
         | None => waits(code, lang),
     }

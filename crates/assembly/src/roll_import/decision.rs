@@ -22,6 +22,22 @@ pub struct Decision {
     pub action: Action,
 }
 
+/// The placeholder name for an unknown owner.
+pub const UNKNOWN_OWNER: &str = "待查";
+
+impl Decision {
+    /// The decisions that accept a row as a flat whose owner is unknown.
+    pub fn mark_owner_unknown(at: RowPosition) -> [Self; 4] {
+        let actions = [
+            Action::Fix { column: Field::Name, text: UNKNOWN_OWNER.into() },
+            Action::Confirm { code: RowCode::OwnerPlaceholder },
+            Action::Fix { column: Field::IdNumber, text: String::new() },
+            Action::Confirm { code: RowCode::IdMissing },
+        ];
+        actions.map(|action| Self { at, action })
+    }
+}
+
 /// The decision about a row.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "action", rename_all = "snake_case")]

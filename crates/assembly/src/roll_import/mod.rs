@@ -52,7 +52,7 @@ pub use cause::Cause;
 pub use cells::discreet_name;
 pub use cells::{RowCell, discreet};
 pub use code::{Correction, Repair, RowCode, RowPosition, Waiting};
-pub use decision::{Action, Decision};
+pub use decision::{Action, Decision, UNKNOWN_OWNER};
 pub use doubt::Topic;
 pub use estate::{Estate, HIDDEN_NUMBER, WordMeaning};
 pub use field::Field;
@@ -63,7 +63,7 @@ pub use layout::{Column, Layout, Mapping, recognise};
 pub use masked::check_names_are_unmasked;
 pub use notes::Note;
 #[cfg(feature = "service")]
-pub use offers::{Offer, OfferKind, Question, UNKNOWN_OWNER};
+pub use offers::{Offer, OfferKind, Question};
 pub use preview::{ImportedHolder, Preview, Row, preview};
 pub use questions::{AnswersFault, RowAnswer, answers, questions};
 pub use sheet::{Book, Bound, ImportRefusal};

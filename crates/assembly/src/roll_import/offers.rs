@@ -21,8 +21,6 @@ use super::preview::{Preview, Row};
 const MAX_SHOWN: usize = 6;
 /// A placeholder for a missing ID number, so that the rest still line up with their owners.
 const NO_NUMBER: &str = "无";
-/// The placeholder name for an unknown owner.
-pub const UNKNOWN_OWNER: &str = "待查";
 
 /// The kind of a suggested answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -169,10 +167,7 @@ fn offer_no_number(at: RowPosition) -> Offer {
 }
 
 fn offer_unknown_owner(at: RowPosition) -> Offer {
-    let mut decisions =
-        vec![fix(at, Field::Name, UNKNOWN_OWNER), confirm(at, RowCode::OwnerPlaceholder)];
-    decisions.extend(offer_no_number(at).decisions);
-    Offer::new("owner_unknown", OfferKind::OwnerUnknown, decisions)
+    Offer::new("owner_unknown", OfferKind::OwnerUnknown, Decision::mark_owner_unknown(at).into())
 }
 
 /// Offers both readings of a name. The ids say what they mean, so that an answer carries over to
@@ -206,12 +201,6 @@ impl Preview {
     pub fn may_confirm(&self, at: RowPosition, code: RowCode) -> bool {
         code.may_be_confirmed()
             && self.open_row(at).is_none_or(|row| !row.doubts.unconfirmable.contains(&code))
-    }
-
-    /// The decisions that accept every row without a name as a flat whose owner is unknown.
-    pub fn accept_missing_names(&self) -> Vec<Decision> {
-        let nameless = self.waiting.iter().filter(|wait| wait.code == RowCode::OwnerMissing);
-        nameless.flat_map(|wait| offer_unknown_owner(wait.at).decisions).collect()
     }
 
     /// The reason for which a row belongs to a cause.

@@ -228,7 +228,7 @@ pub enum ImportRefusal {
     #[error("the workbook is damaged; open it and save it again")]
     Damaged,
     /// The columns could not be identified from headings or content.
-    #[error("no line with column names found (at least room, area and owner)")]
+    #[error("no line with column names found (at least room and area)")]
     NoColumns,
     /// The owners' names are masked, as in an export for staff.
     #[error(

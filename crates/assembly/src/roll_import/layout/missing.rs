@@ -42,7 +42,9 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
         let names = MAIN_COLUMNS
             .iter()
             .zip(has)
-            .filter(|((fields, _), has)| *has == wanted && (wanted || !fields.contains(&Field::Name)))
+            .filter(|((fields, _), has)| {
+                *has == wanted && (wanted || !fields.contains(&Field::Name))
+            })
             .map(|((_, [zh, en]), _)| (*zh, *en));
         let (zh, en): (Vec<&str>, Vec<&str>) = names.unzip();
         (zh.join("、"), en.join(english))

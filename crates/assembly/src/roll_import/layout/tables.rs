@@ -211,8 +211,9 @@ fn find_headers(lines: &[Line], mapping: &Mapping, limit: usize) -> Vec<Header> 
 fn has_only_flat_and_area(line: &Line) -> bool {
     let filled = line.cells.iter().filter(|cell| !cell.is_blank());
     let fields: Vec<Option<Field>> = filled
-        .map(|cell| Meaning::of(&cell.text).field())
-        .filter(|field| *field != Some(Field::Ignored))
+        .map(|cell| Meaning::of(&cell.text))
+        .filter(|meaning| *meaning != Meaning::Irrelevant)
+        .map(Meaning::field)
         .collect();
     matches!(fields.as_slice(), [Some(Field::Room | Field::Address), Some(Field::Area)])
 }

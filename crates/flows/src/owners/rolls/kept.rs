@@ -97,7 +97,10 @@ impl KeptUnit {
 
     fn has_owners_from_roll(&self) -> bool {
         self.lags.iter().any(|lag| {
-            matches!(lag, Lag::Owners | Lag::Names | Lag::IdNumbers | Lag::AddedUnit | Lag::LaterRegistration)
+            matches!(
+                lag,
+                Lag::Owners | Lag::Names | Lag::IdNumbers | Lag::AddedUnit | Lag::LaterRegistration
+            )
         })
     }
 }
@@ -175,7 +178,7 @@ fn keep_registrations(
         let key = current.address.sort_key();
         let lag = match imported.get_mut(&key) {
             Some(unit) if registration.is_in_force() && omits_names(unit, current, vacated) => {
-                copy_owners(&mut unit.content, &current.content);
+                keep_names(&mut unit.content, &current.content);
                 Lag::Names
             }
             Some(unit) if registration.supersedes(&unit.content.owners) => {
@@ -216,7 +219,7 @@ fn keep_corrections(
         let edits = edits.get(&key).map(Vec::as_slice).unwrap_or_default();
         let mut lags = Vec::new();
         if omits_names(unit, &current, vacated) {
-            copy_owners(&mut unit.content, &current.content);
+            keep_names(&mut unit.content, &current.content);
             lags.push(Lag::Names);
         }
         lags.extend(keep_values(&mut unit.content, &current, edits));
@@ -240,6 +243,14 @@ fn keep_corrections(
 /// Whether the roll names a unit's owners, and the file says nothing about them.
 fn omits_names(file: &Unit, roll: &Unit, vacated: &HashSet<&UnitAddress>) -> bool {
     file.content.is_nameless() && !roll.content.is_nameless() && !vacated.contains(&file.address)
+}
+
+/// A row without an owner has no title deed either, so the source of its area is only a guess.
+fn keep_names(file: &mut UnitContent, roll: &UnitContent) {
+    copy_owners(file, roll);
+    if file.area == roll.area {
+        file.area_basis = roll.area_basis;
+    }
 }
 
 /// What an amendment did to a unit that stayed on the roll.
