@@ -19,6 +19,7 @@ mod roll_costs;
 mod roll_doubts;
 mod roll_questions;
 mod roll_without_ids;
+mod roll_without_names;
 mod rolls;
 mod rolls_brought;
 mod rolls_kept;

@@ -131,6 +131,15 @@ const HINTS: &[(&[&str], Text)] = &[
         "Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to \
          match the rules.",
     ]),
+    (&["official_totals_missing", "below_official_totals"], [
+        "用 `PUT …/roll/official-totals` 填写或更正。",
+        "Enter or correct them with `PUT …/roll/official-totals`.",
+    ]),
+    (&["roll_incomplete"], [
+        "用 `POST …/roll/import-rows` 导入不带 `name` 的行并设置 `keep_others`，或用 `PUT …/roll/official-totals` 更正总数。",
+        "Send rows without `name` to `POST …/roll/import-rows` and set `keep_others`, or correct \
+         the figures with `PUT …/roll/official-totals`.",
+    ]),
     (&["namesakes_unanswered"], [
         "用 `POST …/roll/namesakes/look` 列出，再用 `POST …/roll/namesakes/answers` 回答，然后用名册的最新版本。",
         "List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, \

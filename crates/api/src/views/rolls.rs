@@ -4,12 +4,35 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_election::roll::{self, Change, Facet, MaskedUnit, MaskedVoter, UnitAddress, UnitUse};
 use yepiao_election::weight::Weight;
-use yepiao_flows::owners::rolls::unknown;
+use yepiao_flows::owners::rolls::{official_totals, unknown};
 use yepiao_flows::voting::late_owners::Disclosure;
 
 use crate::Rfc3339;
 use crate::http::page::{PageQuery, parse_cursor_key};
 use crate::http::problem::Code;
+
+/// The size of the whole community according to an official document. Parking spaces are included
+/// only if the roll counts them.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct OfficialTotals {
+    /// The number of homes, shops and storage rooms.
+    #[schema(minimum = 1, maximum = 1_000_000, example = 780)]
+    pub units: u64,
+    /// Their total area, in 0.01 m².
+    #[schema(minimum = 1, example = 6_398_824)]
+    pub area_centi_m2: u64,
+    /// The document that the figures come from. It is public.
+    #[schema(min_length = 1, max_length = 100, example = "2009 年房产测绘报告")]
+    pub source: String,
+}
+
+impl From<official_totals::OfficialTotals> for OfficialTotals {
+    fn from(row: official_totals::OfficialTotals) -> Self {
+        let size = official_totals::Size::of_official(&row);
+        Self { units: size.units, area_centi_m2: size.area, source: row.source }
+    }
+}
 
 /// The address of a unit.
 #[derive(Serialize, Deserialize, ToSchema)]

@@ -975,6 +975,16 @@ diesel::table! {
 }
 
 diesel::table! {
+    official_totals (community_id) {
+        community_id -> Text,
+        units -> BigInt,
+        area -> BigInt,
+        source -> Text,
+        matched_in -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
     roll_words (id) {
         id -> Text,
         community_id -> Text,

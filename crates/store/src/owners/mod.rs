@@ -6,6 +6,7 @@ pub mod code;
 pub mod identity_check;
 pub mod message;
 pub mod message_payer;
+pub mod official_totals;
 pub mod raiser;
 pub mod roll;
 pub mod roll_contact;

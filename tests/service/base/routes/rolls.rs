@@ -245,6 +245,21 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 201,
     },
     RouteCase {
+        method: "GET",
+        path: "/api/v1/communities/{community}/roll/official-totals",
+        who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
+        body: none,
+        status: 200,
+    },
+    RouteCase {
+        method: "PUT",
+        path: "/api/v1/communities/{community}/roll/official-totals",
+        who: Roles(&["chair"]),
+        body: |_| json!({ "units": 2, "area_centi_m2": 15_966, "source": "测绘报告" }),
+        // The world's roll began with an import.
+        status: 409,
+    },
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/namesakes/look",
         who: Roles(&["chair", "member", "supervisor"]),

@@ -114,6 +114,7 @@ const EXEMPTIONS: &[Exemption] = &[
         names: "public_request_owner_code_again",
         reason: "The world loses no SMS, so nobody asks for a code again.",
     },
+    Exemption { names: "rolls_save_official_totals", reason: "The world begins with an import." },
     Exemption { names: "rolls_decide_overlap", reason: "The world has no co-owners." },
     Exemption {
         names: "sessions_refresh",

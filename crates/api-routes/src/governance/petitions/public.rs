@@ -223,7 +223,7 @@ pub(super) fn routes(router: &mut Router) {
 fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let law = law::of_community(&communities::load_public(ctx, &path.community)?)?;
-        let entitled_totals = rolls::latest(ctx, &path.community)?
+        let entitled_totals = rolls::latest_complete(ctx, &path.community)?
             .map(|version| rolls::read_total(&version))
             .transpose()?;
 

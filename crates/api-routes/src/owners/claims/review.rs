@@ -140,9 +140,10 @@ struct Rejection {
 #[serde(deny_unknown_fields)]
 struct Confirmation {
     /// The version of the roll on which the decision is based: the `base` that was shown with the
-    /// claim.
-    #[schema(value_type = String, max_length = 40)]
-    base: RollId,
+    /// claim. Omit it if there is no roll yet. `new_unit` then starts one, which needs
+    /// `PUT …/roll/official-totals` before any vote.
+    #[schema(value_type = Option<String>, max_length = 40)]
+    base: Option<RollId>,
     /// How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
     /// `replaces` replaces one or all right holders, and `new_unit` adds a unit. `identifies`
     /// names an owner who was unknown, which requires an uploaded file or `certificate`.
@@ -434,7 +435,7 @@ fn confirm_claim(
             access,
             &path.claim,
             version,
-            &request.base,
+            request.base.as_ref(),
             &request.to_roll_change()?,
             &request.answer,
         )?;

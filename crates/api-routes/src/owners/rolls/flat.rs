@@ -164,7 +164,7 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
 ///
 /// Repeating the request changes nothing. A change works like a correction: it creates a version of
 /// the roll, and an announced poll accepts a new owner only after a second person's approval. The
-/// first roll must be an import (`no_roll`).
+/// roll must exist already (`no_roll`).
 ///
 /// A new value that an import would hold for review gives 422, with the import's code in `errors`.
 /// A missing ID number is accepted.

@@ -11,6 +11,7 @@ mod json_rows;
 mod names;
 mod namesakes;
 mod offers;
+mod official_totals;
 mod questions;
 mod rows;
 mod stairs;
@@ -36,6 +37,7 @@ pub(crate) fn routes(router: &mut Router) {
     import_changes::routes(router);
     versions::routes(router);
     namesakes::routes(router);
+    official_totals::routes(router);
     units::routes(router);
     flat::routes(router);
     stairs::routes(router);

@@ -4,13 +4,16 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::PublicPoll;
-use yepiao_api::views::rolls::{RollChange, RollVoter, VotersFilter, VotersQuery, Weights};
+use yepiao_api::views::rolls::{
+    OfficialTotals, RollChange, RollVoter, VotersFilter, VotersQuery, Weights,
+};
 use yepiao_api::{
     Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, Public, PublicPollPath,
     QueryParams, Rfc3339, Router, SearchQuery, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
+use yepiao_flows::owners::rolls::official_totals;
 use yepiao_flows::upkeep::retention;
 use yepiao_flows::voting::casting::requests;
 use yepiao_flows::voting::check_offer;
@@ -237,6 +240,10 @@ struct PublicRoll {
     parking_counts: bool,
     with_parking: Weights,
     without_parking: Weights,
+    /// What the whole community's roll had to match. Present if it began with registrations.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    official_totals: Option<OfficialTotals>,
     /// The voters, in the order of the roll.
     voters: Page<RollVoter>,
 }
@@ -276,6 +283,7 @@ fn list_voters(
             parking_counts: totals.parking_counts,
             with_parking: totals.with_parking.into(),
             without_parking: totals.without_parking.into(),
+            official_totals: official_totals::find(ctx, &poll.row.community_id)?.map(Into::into),
             voters: Page::new(
                 records,
                 limit,

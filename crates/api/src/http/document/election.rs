@@ -26,6 +26,8 @@ const PERIOD: ErrorCodes =
     &["notice_not_posted", "period_runs", "reason_missing", "reason_text", "calendar"];
 const ROLL: ErrorCodes = &[
     "roll_counts_otherwise",
+    "official_totals_missing",
+    "roll_incomplete",
     "namesakes_unanswered",
     "overlaps_undecided",
     "extent_empty",

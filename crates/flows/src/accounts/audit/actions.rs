@@ -254,6 +254,10 @@ actions! {
             "roll.overlap_decided",
             ["核对产权人部分相同的房屋", "Overlapping ownership reviewed"]
         ),
+        OfficialTotalsEntered => (
+            "roll.official_totals_entered",
+            ["填写全小区的总套数和总面积", "Official totals entered"]
+        ),
         NamesakesMerged => (
             "roll.namesakes_merged",
             ["确认同名业主是同一个人", "Owners with the same name merged"]

@@ -219,6 +219,42 @@ refusal_table! {
         "no_roll",
         ["还没有名册，请先导入", "There is no roll yet. Import one first"]
     ),
+    /// The roll began with registrations, and nobody has said how large the community is.
+    OfficialTotalsMissing => (
+        409,
+        "official_totals_missing",
+        [
+            "名册是从业主登记开始建的，可能还缺房屋；请先在名册的“总套数和总面积”里填上全小区的数字",
+            "This roll began with registrations, so it may lack flats. Enter the community's \
+             figures under Official totals on the roll first"
+        ]
+    ),
+    RollIncomplete => (
+        409,
+        "roll_incomplete",
+        [
+            "名册和全小区的总套数、总面积对不上；缺少的房屋请导入，只要房号和面积，不用姓名",
+            "The roll does not match the official totals. Import any missing flats with their \
+             areas. They need no names"
+        ]
+    ),
+    BelowOfficialTotals => (
+        409,
+        "below_official_totals",
+        [
+            "这样改，名册上的房屋会少于全小区的总套数；确实没有这么多套的，请先在名册的“总套数和总面积”里更正",
+            "This would leave fewer flats on the roll than the community officially has. If that \
+             number is wrong, correct it under Official totals on the roll first"
+        ]
+    ),
+    OfficialTotalsUnneeded => (
+        409,
+        "official_totals_unneeded",
+        [
+            "名册是导入的，不用另填总套数和总面积",
+            "This roll began with an import, so it needs no official totals"
+        ]
+    ),
     /// The roll may count one person twice.
     NamesakesUnanswered => (
         409,

@@ -15,6 +15,7 @@ use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::signed_end::{self, SignedCount};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, draft, ending, lines, table, trace};
+use crate::owners::rolls::{self, official_totals};
 use crate::voting::polls::GAP_START;
 use crate::{CommunityAccess, Context, Error, Faults, Refusal, Result, ResultExt as _};
 
@@ -80,6 +81,9 @@ pub fn publish_list(
             committee::is_community_wide(&list.content.scope),
         )?;
     }
+
+    let newest = rolls::latest(ctx, access.community())?.ok_or(Refusal::NoRoll)?;
+    official_totals::check_complete(ctx, &newest)?;
 
     let electorate = Electorate::for_list(ctx, list)?;
     // The roll may have changed since the draft was saved.

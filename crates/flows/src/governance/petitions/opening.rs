@@ -77,7 +77,7 @@ struct Applicant {
 impl Applicant {
     fn find(ctx: &mut Context<'_>, community: &CommunityId, claimant: &Claimant) -> Result<Self> {
         let identity = claimant.identity.validate()?;
-        let Some(version) = rolls::latest(ctx, community)? else {
+        let Some(version) = rolls::latest_complete(ctx, community)? else {
             claimant.validate_declared_area(None)?;
             return Ok(Self {
                 identity,

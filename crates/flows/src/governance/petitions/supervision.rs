@@ -75,7 +75,8 @@ pub fn check_against_roll(
     lines: &[RankedLine],
 ) -> Result<Option<RollComparison>> {
     let community = &petition.row.community_id;
-    let Some(version) = rolls::latest(ctx, community)?.filter(|_| !petition.has_roll()) else {
+    let Some(version) = rolls::latest_complete(ctx, community)?.filter(|_| !petition.has_roll())
+    else {
         return Ok(None);
     };
 

@@ -4,9 +4,11 @@ use serde_json::Value;
 use yepiao_assembly::message::set::Decision as Notice;
 use yepiao_assembly::roll_import::single::OwnerCells;
 use yepiao_assembly::roll_import::{RowCode, typed};
+use yepiao_assembly::term::ownership::Holder;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
 use yepiao_store::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision};
+use yepiao_store::owners::roll_contact;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -18,7 +20,8 @@ use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::reading::{FlatReader, GivenUnit, Source};
 use crate::owners::rolls::registrations::find_listed;
-use crate::owners::rolls::{self, Amendment, UnitChange, UnitContent};
+use crate::owners::rolls::version::list_former_units;
+use crate::owners::rolls::{self, Amendment, UnitChange, UnitContent, official_totals};
 use crate::{CommunityAccess, Context, FieldError, InternalError, Refusal, Result};
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
@@ -79,13 +82,13 @@ const fn field_error(field: &'static str, reason: FieldError) -> Refusal {
 }
 
 /// Confirms a claim based on version `base` of the roll. Fails if there is a newer version, because
-/// the staff member made the decision without seeing it.
+/// the staff member made the decision without seeing it. Without `base`, the claim starts the roll.
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &ClaimId,
     version: i64,
-    base: &RollId,
+    base: Option<&RollId>,
     roll_change: &RollChange,
     answer: &str,
 ) -> Result<Claim> {
@@ -107,6 +110,10 @@ pub fn confirm(
     let roll_id = match content {
         Some(content) => {
             let unit = rolls::normalize_address(ctx, access.community(), &unit)?;
+            let is_first = is_first_owner(ctx, access.community(), &unit, current.as_ref())?
+                && is_new_holder(ctx, access.community(), &holder)?;
+            let cause = if is_first { Cause::FirstNumbers } else { cause };
+
             let change = UnitChange { unit, new_content: Some(content) };
             let phones: GivenPhones =
                 given.map(|given| (holder.clone(), given)).into_iter().collect();
@@ -123,7 +130,7 @@ pub fn confirm(
         }
         None => {
             let latest = rolls::lock_latest_version(ctx, access.community())?
-                .filter(|latest| latest.id == *base)
+                .filter(|latest| Some(&latest.id) == base)
                 .ok_or(Refusal::Stale)?;
             let update = PhoneUpdate::new(holder.clone(), given);
             phone_changes::save(ctx, access, cause, &[update])?;
@@ -159,6 +166,34 @@ pub fn confirm(
     ];
     audit::record_in_community(ctx, access, Action::ClaimConfirmed, id, &details)?;
     get(ctx, access, id)
+}
+
+/// Whether the roll was waiting for this flat's owner to register. A flat that once had a name does
+/// not count, or staff could hide a new number by first making its owner unknown.
+fn is_first_owner(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    unit: &UnitAddress,
+    current: Option<&UnitContent>,
+) -> Result<bool> {
+    let is_awaited = match current {
+        Some(current) => current.is_nameless(),
+        None => !official_totals::began_with_import(ctx, community)?,
+    };
+    Ok(is_awaited
+        && list_former_units(ctx, community, unit)?.iter().all(|unit| unit.content.is_nameless()))
+}
+
+/// An owner has one number for all their flats, so registering another flat can still change it.
+fn is_new_holder(ctx: &mut Context<'_>, community: &CommunityId, key: &OwnerId) -> Result<bool> {
+    if roll_contact::find(ctx.conn, community, key)?.is_some() {
+        return Ok(false);
+    }
+    let Some(version) = rolls::latest(ctx, community)? else { return Ok(true) };
+
+    let wanted = [Holder { name: String::new(), identity: Some(key.to_string()) }];
+    let is_same = |holder: &Holder| holder.identity.as_deref() == Some(key.as_str());
+    Ok(rolls::holders::list_units(ctx, community, version.number, &wanted, is_same)?.is_empty())
 }
 
 /// Whether the claimant uploaded a document, or staff entered the number of one that they saw.

@@ -46,7 +46,7 @@ pub fn undo(
     let amendment = Amendment { change, phones: GivenPhones::new() };
     let base = rolls::latest(ctx, access.community())?.ok_or(Error::NotFound)?;
     let roll_reason = format!("撤销业主登记 {}", claim.number);
-    rolls::amend(ctx, access, &base.id, amendment, Cause::Claim(id), &roll_reason)?;
+    rolls::amend(ctx, access, Some(&base.id), amendment, Cause::Claim(id), &roll_reason)?;
 
     claim::reopen(ctx.conn, id)?;
     audit::record_in_community(ctx, access, Action::ClaimUndone, id, &[])?;

@@ -123,7 +123,7 @@ impl<'c> Batch<'c> {
         records.flat_map(|record| record.history.list_removed()).any(is_imported)
     }
 
-    pub(super) fn apply_first_roll(&mut self, ctx: &Context<'_>, update: &PhoneUpdate) {
+    pub(super) fn apply_first_numbers(&mut self, ctx: &Context<'_>, update: &PhoneUpdate) {
         let record = self.with_new_numbers(ctx, update);
         self.set(&update.holder, record);
     }

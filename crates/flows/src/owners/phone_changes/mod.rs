@@ -73,8 +73,9 @@ impl PhoneUpdate {
 /// The operation that changes numbers, with the id to record in the audit log.
 #[derive(Clone, Copy)]
 pub enum Cause<'c> {
-    /// The community's first roll, whose numbers do not count as changes.
-    FirstRoll,
+    /// The community's first roll, or the first owner of a flat that had no name. Their numbers do
+    /// not count as changes.
+    FirstNumbers,
     /// An import, or the restoration of a version.
     WholeRoll(&'c str),
     /// The correction of a unit.
@@ -83,8 +84,8 @@ pub enum Cause<'c> {
 }
 
 /// Stores the numbers. The caller must have locked the roll, and `updates` must name each right
-/// holder only once. Returns whether any number differs from before, which is never the case for the
-/// first roll.
+/// holder only once. Returns whether any number differs from before, which is never the case for
+/// [`Cause::FirstNumbers`].
 pub(super) fn save(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -96,8 +97,8 @@ pub(super) fn save(
     for updates in updates.chunks(BATCH_SIZE) {
         let mut batch = Batch::load(ctx, community, updates)?;
         for update in updates {
-            if matches!(cause, Cause::FirstRoll) {
-                batch.apply_first_roll(ctx, update);
+            if matches!(cause, Cause::FirstNumbers) {
+                batch.apply_first_numbers(ctx, update);
             } else {
                 batch.apply(ctx, update, &mut outcome);
             }
@@ -109,7 +110,7 @@ pub(super) fn save(
         Cause::WholeRoll(id) => (Action::RollPhonesChanged, id),
         Cause::Correction(id) => (Action::UnitPhoneChanged, id),
         Cause::Claim(id) => (Action::ClaimPhoneChanged, id),
-        Cause::FirstRoll => return Ok(false),
+        Cause::FirstNumbers => return Ok(false),
     };
     if outcome.changed == 0 {
         return Ok(outcome.has_edited_numbers);

@@ -120,27 +120,34 @@ fn digest_change(
 
 /// Creates the next version with this change. `base` is the version that the caller has seen. Fails
 /// with [`Refusal::Stale`] if it is no longer the newest. If the unit stays as it is, returns
-/// `base`.
+/// `base`. Without `base`, this creates the first version.
 pub fn amend(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    base: &RollId,
+    base: Option<&RollId>,
     amendment: Amendment,
     cause: Cause<'_>,
     reason: &str,
 ) -> Result<Version> {
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
-    let previous = version::lock_latest_version(ctx, access.community())?
-        .filter(|latest| latest.id == *base)
-        .ok_or(Refusal::Stale)?;
+    let previous = version::lock_latest_version(ctx, access.community())?;
+    if previous.as_ref().map(|previous| &previous.id) != base {
+        return Err(Refusal::Stale.into());
+    }
 
     let (address, unit) = amendment.change.into_parts()?;
-    let (old_units, extent) = load_old_units(ctx, &previous, &address, unit.as_ref())?;
+    let (old_units, extent) = match &previous {
+        Some(previous) => load_old_units(ctx, previous, &address, unit.as_ref())?,
+        None => (Vec::new(), Extent::Whole),
+    };
     let units = replace_unit(&old_units, &address, unit.clone());
-    let counting = previous.counting();
+    let counting = match &previous {
+        Some(previous) => previous.counting(),
+        None => super::import::counting_rule_and_today(ctx, access)?.0,
+    };
     let new = NewVersion {
         id: ctx.new_id(),
-        previous: Some(previous),
+        previous,
         origin: RollOrigin::Amendment,
         reason: Some(&reason),
         counting,

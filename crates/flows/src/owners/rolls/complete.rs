@@ -229,7 +229,7 @@ impl PreparedImport {
     }
 
     fn cause(&self) -> Cause<'_> {
-        if self.base.is_some() { Cause::WholeRoll(&self.id) } else { Cause::FirstRoll }
+        if self.base.is_some() { Cause::WholeRoll(&self.id) } else { Cause::FirstNumbers }
     }
 }
 

@@ -72,7 +72,7 @@ pub fn correct(
 ) -> Result<Version> {
     let base = lock_latest_version(ctx, access.community())?.ok_or(Error::NotFound)?;
     let amendment = build_amendment(ctx, access, id, correction, reason)?;
-    amend(ctx, access, &base.id, amendment, Cause::Correction(id), reason)
+    amend(ctx, access, Some(&base.id), amendment, Cause::Correction(id), reason)
 }
 
 /// What a correction would do.

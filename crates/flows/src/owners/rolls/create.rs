@@ -504,6 +504,8 @@ impl PreparedVersion {
 
     /// Like [`Self::publish`], but nothing reacts to the version.
     pub(super) fn make_visible(&self, ctx: &mut Context<'_>) -> Result<Version> {
+        super::official_totals::admit_version(ctx, &self.row)?;
+
         let made_at = ctx.now;
         if !roll::record_heartbeat(ctx.conn, &self.row.id, made_at)?
             || !roll::publish(ctx.conn, &self.row.id)?

@@ -234,7 +234,7 @@ pub(crate) fn load(
         };
         let before = match rows.iter().find(|row| row.until == Some(number)) {
             Some(row) => Some(Unit::open(ctx.vault, row)?.content),
-            None if is_erased(ctx, community, number.saturating_sub(1))? => continue,
+            None if number > 1 && is_erased(ctx, community, number.saturating_sub(1))? => continue,
             None => None,
         };
 

@@ -86,6 +86,6 @@ pub(crate) fn copy_for_rehearsal(
         phones,
         removal_limit: RemovalLimit::Any,
     };
-    create_version(ctx, to, new, Cause::FirstRoll)?;
+    create_version(ctx, to, new, Cause::FirstNumbers)?;
     Ok(())
 }

@@ -172,7 +172,8 @@ fn apply(
 
     let row = roll_unit::by_sort_key(ctx.conn, community, &amendment.change.unit.sort_key())?;
     let subject = row.as_ref().map_or(community.as_str(), |row| row.id.as_str());
-    let version = amend(ctx, access, &base.id, amendment, Cause::Correction(subject), REASON)?;
+    let version =
+        amend(ctx, access, Some(&base.id), amendment, Cause::Correction(subject), REASON)?;
 
     if version.id != base.id && ctx.api_token.is_some() {
         roll::mark_synced(ctx.conn, &version.id)?;

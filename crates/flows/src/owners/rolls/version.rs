@@ -49,12 +49,12 @@ pub fn latest(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<V
     Ok(roll::page(ctx.conn, community, i64::MAX, 1)?.into_iter().next())
 }
 
-/// How many owners and buildings the newest roll has. `None` without a roll.
+/// How many owners and buildings the newest roll has. `None` without a complete roll.
 pub fn count_owners_and_buildings(
     ctx: &mut Context<'_>,
     community: &CommunityId,
 ) -> Result<Option<(u64, usize)>> {
-    let Some(version) = latest(ctx, community)? else { return Ok(None) };
+    let Some(version) = super::latest_complete(ctx, community)? else { return Ok(None) };
     Ok(Some((read_total(&version)?.people, roll_unit::buildings(ctx.conn, community)?.len())))
 }
 

@@ -100,8 +100,8 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: ["还没有业主名册：请导入 Excel", "Import the owner roll from Excel"],
                 hint: [
-                    "每套房一行：房号、面积和产权人",
-                    "One row for each flat: number, area and owners",
+                    "每套房一行；不知道姓名，只写房号和面积也行",
+                    "One row for each flat: number, area and any known owners",
                 ],
                 button: ["去导入", "Import"],
                 screen: Screen::Community("roll/import"),

@@ -16,7 +16,7 @@ use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::roles::Role;
 use crate::governance::duties::OpenDuty;
-use crate::owners::rolls::{self, overlaps};
+use crate::owners::rolls::{self, official_totals, overlaps};
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::candidates::find_empty_list_task;
 use crate::upkeep::tasks::papers::warn_about_unrecorded_envelopes;
@@ -88,6 +88,9 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     let Some(version) = rolls::latest(ctx, access.community())? else { return Ok(None) };
     if version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Ok(Some(words::IMPORT_AGAIN.build()));
+    }
+    if !official_totals::is_complete(ctx, &version)? {
+        return Ok(Some(words::COMPLETE_ROLL.build()));
     }
     if facts.is_step_blocked() || polls::check_no_gaps(poll).is_err() {
         return Ok(None);

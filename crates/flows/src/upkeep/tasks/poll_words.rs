@@ -93,6 +93,19 @@ pub(super) const DECIDE_OVERLAPS: Template = Template {
     },
 };
 
+pub(super) const COMPLETE_ROLL: Template = Template {
+    kind: TaskKind::Todo(Todo::CheckRoll),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["核对全小区的总套数和总面积", "Check the roll against the official totals"],
+        hint: ["没有登记的房屋也要算在总数里", "Flats whose owners have not registered count too"],
+        button: ["去核对", "Check"],
+        screen: Screen::Community("roll/totals"),
+    },
+};
+
 pub(super) const CHECK_NAMESAKES: Template = Template {
     kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,

@@ -3,7 +3,9 @@
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::UnitAddress;
+use yepiao_election::weight::SquareMetres;
 
+use crate::owners::rolls::official_totals::{self, Size};
 use crate::owners::rolls::{self, namesakes, unknown, voting_names};
 use crate::voting::late_owners;
 use crate::voting::nominations::{self, RollDoubt};
@@ -61,7 +63,17 @@ fn describe_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
     let mut bereaved = voting_names::list_bereaved_units(ctx, community, &version)?;
     bereaved.retain(|unit| extent_covers(&poll.scope, unit));
 
+    let official = official_totals::find(ctx, community)?.map(|official| {
+        let Size { units, area } = Size::of_official(&official);
+        let area = SquareMetres(area);
+        format!(
+            "\n名册从业主登记开始建立。全小区共 {units} 套、{area} 平方米，依据：{}。",
+            official.source
+        )
+    });
+
     let notes = [
+        official.unwrap_or_default(),
         describe("业主同名，经核对是同一个人的", &summary.merged),
         describe("业主同名，经核对不都是同一个人的", &summary.separate),
         describe("业主同名，尚未核对，暂按不同的人计算的", &summary.unanswered),

@@ -40,10 +40,7 @@ pub fn announce(
 ) -> Result<()> {
     nominations::check_candidates(ctx, poll)?;
     roll::apply_corrections(ctx, access, poll, keep_version)?;
-    // An answer can be undone without a new version of the roll.
-    if let Some(version) = &poll.row.roll_version_id {
-        roll::check_namesakes(ctx, poll, version)?;
-    }
+    roll::check_again(ctx, poll)?;
     offers::draw_offer_order(poll, ctx.now)?;
     poll.widen_rules()?;
     poll.fix_ballot_kind()?;

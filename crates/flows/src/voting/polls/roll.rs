@@ -20,7 +20,7 @@ use crate::accounts::communities;
 use crate::base::column;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::replay::{ImportEffect, Replay};
-use crate::owners::rolls::{self, StoredRoll, namesakes, overlaps};
+use crate::owners::rolls::{self, StoredRoll, namesakes, official_totals, overlaps};
 use crate::voting::memos;
 use crate::voting::polls::corrections::{Corrections, SkippedImports};
 use crate::voting::polls::holidays::add_missing_holidays;
@@ -117,9 +117,9 @@ fn add_new_holidays(
 
 /// Checks that a roll version can be published for a poll.
 ///
-/// The version must use the poll's counting rule and have no unresolved namesakes or overlapping
-/// ownership. Its voters must fit in the poll's record. Publishing the roll makes the poll public,
-/// so the poll's wording must be complete too.
+/// The version must be complete, use the poll's counting rule and have no unresolved namesakes or
+/// overlapping ownership. Its voters must fit in the poll's record. Publishing the roll makes the
+/// poll public, so the poll's wording must be complete too.
 pub(crate) fn check_publishable(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -131,6 +131,7 @@ pub(crate) fn check_publishable(
     if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Err(Refusal::RollCountsOtherwise.into());
     }
+    official_totals::check_complete(ctx, &stored.version)?;
     check_parts_on_roll(poll, &stored.roll)?;
     // Merging namesakes changes which voters overlap.
     check_namesakes(ctx, poll, &stored.version.id)?;
@@ -140,8 +141,16 @@ pub(crate) fn check_publishable(
     check_record_capacity(&[], stored, poll)
 }
 
+/// Repeats the checks whose outcome can change without a new version of the roll.
+pub(super) fn check_again(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    let Some(id) = &poll.row.roll_version_id else { return Ok(()) };
+    let version = roll::by_id(ctx.conn, &poll.row.community_id, id)?.ok_or(Error::NotFound)?;
+    official_totals::check_complete(ctx, &version)?;
+    check_namesakes(ctx, poll, id)
+}
+
 /// Refuses a roll version that may count one of the poll's voters twice.
-pub(super) fn check_namesakes(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<()> {
+fn check_namesakes(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<()> {
     let summary = namesakes::summarize(ctx, &poll.row.community_id, version, &poll.scope)?;
     if summary.unanswered.is_empty() { Ok(()) } else { Err(Refusal::NamesakesUnanswered.into()) }
 }

@@ -164,6 +164,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
     (
         "reads the settings or the steps of one community or poll",
         "communities_found communities_create_in_office communities_change communities_place_hold communities_lift_hold
+         rolls_show_official_totals rolls_save_official_totals
          polls_show_estate_rules polls_save_estate_rules polls_rules_shown polls_choose_rules public_rules_text polls_set
          polls_cancel claims_list_owner_changes polls_go_back polls_open_nomination polls_announce_lot polls_enter_seed public_public_lot
          opening_show opening_extend slips_set_photo_rule voting_list_reminders notices_print_stair_poster papers_show_layout

@@ -1,0 +1,31 @@
+//! The official number and area of a community's units.
+
+use crate::base::prelude::*;
+use crate::base::schema::official_totals;
+use crate::ids::CommunityId;
+use crate::{Connection, Result};
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = official_totals, treat_none_as_default_value = false)]
+pub struct OfficialTotals {
+    pub community_id: CommunityId,
+    pub units: i64,
+    /// In 0.01 m².
+    pub area: i64,
+    /// The document that the figures come from.
+    pub source: String,
+    /// The number of the roll version that first matched these figures.
+    pub matched_in: Option<i64>,
+}
+
+pub fn find(conn: &mut Connection, community: &CommunityId) -> Result<Option<OfficialTotals>> {
+    let row = official_totals::table.find(community);
+    Ok(row.select(OfficialTotals::as_select()).first(conn).optional()?)
+}
+
+/// Replaces the community's figures. The caller must have locked the community.
+pub fn save(conn: &mut Connection, totals: &OfficialTotals) -> Result<()> {
+    diesel::delete(official_totals::table.find(&totals.community_id)).execute(conn)?;
+    diesel::insert_into(official_totals::table).values(totals).execute(conn)?;
+    Ok(())
+}

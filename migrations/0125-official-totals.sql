@@ -1,0 +1,11 @@
+-- What a roll that began with registrations must add up to before anybody votes by it.
+CREATE TABLE official_totals (
+    community_id TEXT PRIMARY KEY NOT NULL REFERENCES communities (id),
+    units BIGINT NOT NULL CHECK (units > 0),
+    -- In 0.01 m².
+    area BIGINT NOT NULL CHECK (area > 0),
+    -- The document that the figures come from. It is public.
+    source TEXT NOT NULL,
+    -- The number of the roll version that first matched these figures.
+    matched_in BIGINT
+);
