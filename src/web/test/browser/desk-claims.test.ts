@@ -136,3 +136,50 @@ test('five registrations can be reviewed by keyboard, and a concurrent edit lose
   expect([complaints, outside]).toEqual([[], []]);
   await close();
 });
+
+test('a registration starts the roll, and the chair completes it without names', async ({ browser, program }) => {
+  const operator = await program.operator();
+  const { id: community } = await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', {
+    body: { name: '湖光小区', address: '湖光路 1 号', rules: 'national' },
+  });
+  const chair = await operator.brings(community, 'chair');
+  await program.ok('POST', `/api/v1/public/communities/${community}/claims`, {
+    body: { unit: { building: '3栋', stair: '2单元', room: '101' }, name: '丁建国', basis: 'certificate' },
+  });
+
+  const { page, complaints, close } = await sitDown(browser, program, chair, `/c/${community}/claims`);
+  const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).last().click();
+  await press('开始审核 (1)');
+  await page.getByText('还没有名册。确认时').waitFor();
+  await press(/^名册漏了这户/);
+  await page.getByLabel('面积（平方米）').fill('80');
+  await page.keyboard.press('Enter');
+  await page.getByText('3栋2单元101 已经确认').waitFor();
+
+  await page.goto(`${program.url}/desk#/c/${community}/roll`);
+  await page.getByText('现在不能用来表决').waitFor();
+  await page.getByRole('link', { name: '总套数和总面积' }).click();
+  await page.getByLabel('全小区一共多少套').fill('3 套');
+  await page.getByLabel('这些房屋的总面积').fill('250.5');
+  await page.getByLabel('数字的依据').fill('2009 年房产测绘报告');
+  await press('保存总数');
+  await page.getByText('名册上有 1 套、80.00 平方米，全小区应有 3 套、250.50 平方米').waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+
+  await page.getByRole('link', { name: '导入缺少的房屋' }).click();
+  const buffer = Buffer.from('楼栋,单元,房号,建筑面积\n3,2,101,80\n3,2,102,80\n3,2,201,90.5\n');
+  await page.getByLabel('选择名册文件').setInputFiles({ name: '房屋.csv', mimeType: 'text/csv', buffer });
+  await page.getByRole('radio', { name: /^业主暂时不详/ }).check();
+  await press('记下这 3 行');
+  await press('采用这份名册');
+  await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
+  await page.getByText('名册和总数对上了').waitFor();
+
+  const { items } = await chair.ok<{ items: Schema<'RollUnit'>[] }>(
+    'GET',
+    `/api/v1/communities/${community}/roll/units`,
+  );
+  expect([items.length, items[0]?.names]).toEqual([3, '丁**']);
+  expect(complaints).toEqual([]);
+  await close();
+});

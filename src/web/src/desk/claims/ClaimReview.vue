@@ -94,7 +94,7 @@ onMounted(() => heading.value?.focus());
                   <small v-if="holder.share"> · {{ t(TEXTS.share) }} {{ holder.share }}</small>
                   <small v-if="holder.certificate"> · {{ t(TEXTS.certificate) }} {{ holder.certificate }}</small>
                 </p>
-                <template v-if="!details.on_roll">{{ t(TEXTS.notOnRoll) }}</template>
+                <template v-if="!details.on_roll">{{ t(details.base ? TEXTS.notOnRoll : TEXTS.noRoll) }}</template>
               </td>
             </tr>
             <tr v-if="details.claimant?.phone">

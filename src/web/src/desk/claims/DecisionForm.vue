@@ -46,7 +46,6 @@ const isRejecting = computed(() => isRejection(fields.value));
 /** A flat that is on the roll cannot be added, and one that is not has no owners to change. */
 function isApplicable({ value }: Decision): boolean {
   if (isRejection(value)) return true;
-  if (!details.base) return false;
   if (value === 'identifies') return details.is_owner_unknown;
   if (details.is_owner_unknown) return false;
   if (value === 'new_unit') return !details.on_roll;
@@ -107,7 +106,7 @@ const consequences = computed(() => {
   const afterFreeze = canStillVote ? DECISION_TEXTS.secondReview : DECISION_TEXTS.frozen;
   const voidedResponseWarnings = fields.value === 'replaces' ? [DECISION_TEXTS.answersLapse] : [];
   return [
-    DECISION_TEXTS.newRoll,
+    details.base ? DECISION_TEXTS.newRoll : DECISION_TEXTS.firstRoll,
     ...voidedResponseWarnings,
     ...(isRollOnDisplay ? [DECISION_TEXTS.shownAsCorrected] : []),
     ...(isRollFrozen ? [afterFreeze] : []),
@@ -132,7 +131,7 @@ const decide = (): Promise<void> =>
         );
       } else {
         const body = {
-          base: details.base ?? '',
+          ...(details.base !== undefined && { base: details.base }),
           becomes: value,
           answer,
           ...confirmation(fields, idNumber.value),
@@ -211,7 +210,7 @@ const decide = (): Promise<void> =>
         :wrong="wrong['answer']"
       />
       <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(t).join(' ') }}</p>
-      <PhoneChangeNote v-if="!isRejecting" :is-first-number="details.is_owner_unknown || !details.on_roll" />
+      <PhoneChangeNote v-if="!isRejecting && details.on_roll && !details.is_owner_unknown" />
       <div class="kept">
         <FormProblem :problem="problem" />
         <UnusualValues

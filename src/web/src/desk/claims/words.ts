@@ -46,6 +46,10 @@ export const TEXTS = {
   lastFour: bilingual('证件尾号', 'ID ends in'),
   certificate: bilingual('权证号', 'certificate'),
   share: bilingual('份额', 'share'),
+  noRoll: bilingual(
+    '还没有名册。确认时请照产权证明填面积。',
+    'There is no roll yet. To approve, enter the area from the title deed.',
+  ),
   notOnRoll: bilingual(
     '名册上没有这一户。请先看房号是不是写错了。',
     'This flat is not on the roll. Check first whether the address is mistyped.',
@@ -116,6 +120,10 @@ export const DECISION_TEXTS = {
   answersLapse: bilingual(
     '原业主在还没截止的记名表决、调查里作过的答复，会随之失效，请新业主重新填写。',
     'The former owner’s responses to open recorded votes and surveys will no longer count. Ask the new owner to respond.',
+  ),
+  firstRoll: bilingual(
+    '名册从这一户开始建立。表决以前，还要填全小区的总套数和总面积，并补齐其余的房屋。',
+    'This flat starts the roll. Before any vote, you must enter the official totals and add the remaining flats.',
   ),
   newRoll: bilingual('名册会出新的一版。', 'This creates a new version of the roll.'),
   shownAsCorrected: bilingual(

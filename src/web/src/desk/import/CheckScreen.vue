@@ -16,6 +16,7 @@ import PageActions from '../parts/PageActions.vue';
 import { loadQuestions } from '../roll/namesakes/questions.ts';
 import { quiet } from '../told.ts';
 import { isInGroup, loadWork, usePlace } from '../work.ts';
+import TotalsNote from '../roll/totals/TotalsNote.vue';
 import ColumnsPart from './ColumnsPart.vue';
 import CorrectionsPart from './CorrectionsPart.vue';
 import DecisionsPart from './DecisionsPart.vue';
@@ -177,6 +178,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
         {{ upload.state === 'taken' ? '✓ ' : '' }}{{ t(upload.state === 'taken' ? TEXTS.rollInUse : TEXTS.discarded) }}
       </h2>
       <p v-if="appliedVersion">{{ t(describeVersion(appliedVersion)) }}</p>
+      <TotalsNote v-if="upload.state === 'taken'" :community="community" />
       <h3>{{ t(TEXTS.nextSteps) }}</h3>
       <ul class="lines">
         <li v-if="hasNamesakes">

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The audit log (操作记录): who did what, and who viewed whose data. */
 import { room } from '../../base/figures.ts';
-import type { RowOf } from '../../base/query.ts';
+import { describeOfficialTotals } from '../../base/official-totals.ts';
+import type { RowOf, Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
@@ -23,6 +24,13 @@ const loadPage = (query: ListQuery) =>
 function describePurpose({ details }: RowOf<'/api/v1/communities/{community}/audit'>): string {
   const purpose = PURPOSES.find(({ value }) => value === (details as Readonly<Record<string, unknown>>)['purpose']);
   return purpose ? t(purpose.name) : '';
+}
+
+/** Returns the official totals that the entry recorded, if any. */
+function describeTotals({ action, details }: RowOf<'/api/v1/communities/{community}/audit'>): string {
+  return action === 'roll.official_totals_entered'
+    ? t(describeOfficialTotals(details as unknown as Schema<'OfficialTotals'>))
+    : '';
 }
 
 /** Returns the flats affected by a decision about owners with the same name. */
@@ -67,6 +75,7 @@ function listFlats({ details }: RowOf<'/api/v1/communities/{community}/audit'>):
               <td>
                 {{ t(entry.words) }}
                 <small v-if="describePurpose(entry)">{{ t(TEXTS.why) }} {{ describePurpose(entry) }}</small>
+                <small v-if="describeTotals(entry)">{{ describeTotals(entry) }}</small>
               </td>
               <td lang="zh-CN">
                 {{ entry.address ? t(room(entry.address)) : (entry.room ?? listFlats(entry)) }}

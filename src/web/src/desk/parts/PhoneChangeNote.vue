@@ -5,11 +5,9 @@ import { count } from '../../base/figures.ts';
 import { service } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 
-const { owners = 1, isFirstNumber } = defineProps<{
+const { owners = 1 } = defineProps<{
   /** The number of owners affected. */
   owners?: number;
-  /** There is no old number to notify. */
-  isFirstNumber?: boolean;
 }>();
 const LOGGED_NOTE = bilingual(
   '登记或更改业主的手机号，会记入操作记录；以后用新号码表决、报名的，会标明手机号改过。',
@@ -17,7 +15,7 @@ const LOGGED_NOTE = bilingual(
 );
 const notice = computed(() => {
   const dailyLimit = service.sms?.phone_change_notices;
-  if (isFirstNumber || dailyLimit === undefined) return bilingual('', '');
+  if (dailyLimit === undefined) return bilingual('', '');
   if (dailyLimit === 0)
     return bilingual(
       '本网站不能发短信通知原来的号码，请您自己告诉业主。',

@@ -8,12 +8,15 @@ import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
+import { isInGroup, usePlace } from '../work.ts';
 import { linkToFlat } from './flats.ts';
 import NoRoll from './NoRoll.vue';
 import RollTabs from './RollTabs.vue';
+import TotalsNote from './totals/TotalsNote.vue';
 import { TEXTS, USES } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
+const context = usePlace();
 const route = useRoute();
 const router = useRouter();
 
@@ -47,6 +50,7 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
 <template>
   <h1 class="unseen">{{ t(TEXTS.heading) }}</h1>
   <RollTabs :community="community" />
+  <TotalsNote v-if="isInGroup(context.community.value)" :community="community" />
   <ListFrame
     :key="building"
     :page="loadPage"

@@ -60,6 +60,13 @@ export const SCREENS: readonly Screen[] = [
     load: () => import('./OverlapsScreen.vue'),
   },
   {
+    path: 'roll/totals',
+    of: 'community',
+    name: bilingual('总套数和总面积', 'Official totals'),
+    roles: ['chair', 'member', 'supervisor'],
+    load: () => import('./totals/TotalsScreen.vue'),
+  },
+  {
     path: 'roll/:unit',
     of: 'community',
     name: bilingual('一户', 'Flat details'),

@@ -15,6 +15,11 @@ const VERSIONS: Remedy = {
   path: 'roll/versions',
   name: bilingual('先核对名册的版本', 'Check the roll’s version'),
 };
+const TOTALS: Remedy = {
+  of: 'community',
+  path: 'roll/totals',
+  name: bilingual('先核对总套数和总面积', 'Check the official totals'),
+};
 const ITEMS: Remedy = { of: 'poll', path: 'items', name: bilingual('先改好表决事项', 'Correct the questions') };
 const NOMINATIONS: Remedy = {
   of: 'poll',
@@ -29,6 +34,8 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   place_unsupported: { of: 'community', path: 'settings', name: bilingual('先核对小区所在的地方', 'Check the place') },
   rows_waiting: { ...IMPORT, name: bilingual('先核对完导入的名册', 'Finish checking the roll') },
   roll_counts_otherwise: { ...IMPORT, name: bilingual('先重新导入业主名册', 'Import the roll again') },
+  official_totals_missing: TOTALS,
+  roll_incomplete: TOTALS,
   namesakes_unanswered: {
     of: 'community',
     path: 'roll/namesakes',

@@ -4,6 +4,7 @@ import { said } from '../../audit/said.ts';
 import { extentSaid } from '../../base/extent.ts';
 import { say } from '../../base/lang.ts';
 import { area, people } from '../../base/figures.ts';
+import { describeOfficialTotals } from '../../base/official-totals.ts';
 import { linkTo } from '../place.ts';
 import type { Poll } from '../poll.ts';
 import { has } from '../states.ts';
@@ -40,6 +41,7 @@ const { poll } = defineProps<{ poll: Poll }>();
           </dd>
         </template>
       </dl>
+      <p v-if="value.official_totals">{{ say(W.fromRegistrations) }}{{ say(describeOfficialTotals(value.official_totals)) }}</p>
       <CodeFold :name="W.digest" :code="value.masked_digest" />
     </template>
   </VoterList>

@@ -26,6 +26,7 @@ export const W = {
   all: said('看整个名册', 'See the whole roll'),
   total: said('全体业主', 'All owners'),
   totalWithin: said('表决范围内的业主', 'All eligible owners'),
+  fromRegistrations: said('名册从业主登记开始建立。', 'This roll began with owners’ registrations. '),
   with: said('车位计入', 'with parking'),
   without: said('车位不计入', 'without parking'),
   used: said('本次采用', 'used in this poll'),
