@@ -10,9 +10,9 @@ export function parseArea(text: string): number | undefined {
   return whole === undefined ? undefined : Number(whole + decimals.padEnd(2, '0'));
 }
 
-/** Parses a whole number, which may be followed by the Chinese word for people or households. */
+/** Parses a whole number, which may be followed by the Chinese word for people, households or flats. */
 export function parseCount(text: string): number | undefined {
-  const [, digits] = /^(\d{1,9})\s*[\u4eba\u6237]?$/u.exec(normalizeNumber(text)) ?? [];
+  const [, digits] = /^(\d{1,9})\s*[\u4eba\u6237\u5957]?$/u.exec(normalizeNumber(text)) ?? [];
   return digits === undefined ? undefined : Number(digits);
 }
 

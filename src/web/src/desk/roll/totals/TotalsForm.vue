@@ -30,7 +30,7 @@ const save = (): Promise<void> =>
   send(async () => {
     // An unreadable number is sent as 0, so that the server reports an error for its field.
     const body = {
-      units: parseCount(fields.units.replace('套', '')) ?? 0,
+      units: parseCount(fields.units) ?? 0,
       area_centi_m2: parseArea(fields.area) ?? 0,
       source: fields.source,
     };
