@@ -87,6 +87,7 @@ fn refused_codes_are_reported_as_an_outage_until_a_test_message_succeeds(
     fixture: &Community<'_>,
     gateway: &Gateway,
 ) {
+    stop_sms_alerts(fixture.server);
     gateway.answers([422; 8].map(Reply::Status));
     assert_eq!(fixture.outage_warnings(), (false, false));
 
