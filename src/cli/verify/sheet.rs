@@ -101,6 +101,8 @@ pub(super) struct Sheet {
     pub(super) notes: Vec<String>,
     /// Further notes for the printed page, which would not fit on one terminal screen.
     pub(super) printed_notes: Vec<String>,
+    /// Advice for the person who runs the command, which the printed page leaves out.
+    pub(super) terminal_hint: Option<&'static str>,
     pub(super) limits: Vec<Text<[&'static str; 2]>>,
     pub(super) codes: Vec<Code>,
     /// The code that ties the file to a posted notice. Even the brief report has it.
@@ -109,6 +111,8 @@ pub(super) struct Sheet {
     pub(super) commands: Vec<String>,
     /// The usual name of the file.
     pub(super) file_name: &'static str,
+    /// Whether the file must not be passed on with the report.
+    pub(super) is_file_private: bool,
 }
 
 pub(super) fn shorten(text: &str) -> String {
@@ -214,6 +218,7 @@ impl Sheet {
         }
         lines.push(self.write_text_figures());
         lines.extend(self.main_code.as_ref().map(|code| code.to_text(lang)));
+        lines.extend(self.terminal_hint.map(|hint| wrap_hanging("", hint)));
         let hint = lang.pick(
             "加 --verbose 看全部检查和数字；加 --report 报告.html 另存可以打印的报告。",
             "Add --verbose for the full report, or --report report.html for one to print.",
@@ -363,27 +368,35 @@ impl Sheet {
         let time = format_time(now, lang);
         let program = version::label();
         let command = format!("<code>yepiao verify {}</code>", self.file_name);
+        let [who, handling] = lang.select(if self.is_file_private {
+            [
+                ["有完整档案就能重做", "完整档案不要转发"],
+                ["Anybody with the full record can repeat this", "Do not pass on the full record"],
+            ]
+        } else {
+            [
+                ["任何人都能重做", "请连同文件提交"],
+                ["Anybody can repeat this", "Submit it with the file"],
+            ]
+        });
         let [time, again, signature, date, imprint, disclaimer] = lang.select([
             [
                 format!("<b>{time} 核验</b><br>时间均为北京时间"),
-                format!(
-                    "<b>任何人都能重做：</b>在业票的 /verify 页面打开同一个文件，或运行 {command}。"
-                ),
+                format!("<b>{who}：</b>在业票的 /verify 页面打开同一个文件，或运行 {command}。"),
                 "核验人签名".to_owned(),
                 "日期".to_owned(),
                 format!("业票 {program}，在核验人的设备上算出"),
-                "不是公证书或鉴定意见，请连同文件提交".to_owned(),
+                format!("不是公证书或鉴定意见。{handling}"),
             ],
             [
                 format!("<b>Checked on {time}</b><br>All times are Beijing time"),
                 format!(
-                    "<b>Anybody can repeat this:</b> open the same file on Yepiao's /verify \
-                     page, or run {command}."
+                    "<b>{who}:</b> open the same file on Yepiao's /verify page, or run {command}."
                 ),
                 "Checked by".to_owned(),
                 "Date".to_owned(),
                 format!("Yepiao {program}, run on the reviewer's own device"),
-                "Not notarised or an expert opinion. Submit it with the file".to_owned(),
+                format!("Not notarised or an expert opinion. {handling}"),
             ],
         ]);
 

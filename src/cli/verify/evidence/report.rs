@@ -39,11 +39,13 @@ pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
         rows: Vec::new(),
         notes: Vec::new(),
         printed_notes: Vec::new(),
+        terminal_hint: None,
         limits: Vec::new(),
         codes: checked.digest.map(to_code).into_iter().collect(),
         main_code: None,
         commands: Vec::new(),
         file_name: "evidence.zip",
+        is_file_private: false,
     };
 
     match &checked.audited {

@@ -35,6 +35,12 @@ pub(super) fn name(record: &AuditedRecord, lang: Language) -> Option<&'static st
     (record.report.format == RecordFormat::TwoEditions).then_some(name)
 }
 
+/// Tells the person who runs the command how to see the areas that the report withholds.
+pub(super) fn suggest_exact(checked: &Checked, lang: Language) -> Option<&'static str> {
+    (is_restricted(&checked.record) && checked.figures == Edition::Public)
+        .then_some(lang.pick("加 --exact 可看精确面积。", "Add --exact to see the exact areas."))
+}
+
 /// Says which areas the report has, and what they can reveal about a secret ballot.
 pub(super) fn describe_secrecy(checked: &Checked, lang: Language) -> Option<&'static str> {
     let record = &checked.record;
@@ -53,9 +59,9 @@ pub(super) fn describe_secrecy(checked: &Checked, lang: Language) -> Option<&'st
         ],
         _ if !is_secret(record) => return None,
         (RecordFormat::TwoEditions, Edition::Full, Edition::Public) => [
-            "核对用的是精确面积。为防止推算出各户的选择，这里只列按人数推算的范围（加 --exact 可看精确面积）。完整档案不要转发。",
+            "核对用的是精确面积。为防止推算出各户的选择，这里只列按人数推算的范围。完整档案不要转发。",
             "The exact areas were checked, but only ranges are shown, so as not to reveal a \
-             household's choice (--exact shows them). Do not forward the full record.",
+             household's choice. Do not forward the full record.",
         ],
         (RecordFormat::TwoEditions, Edition::Full, Edition::Full) => [
             "这份报告有精确面积，可能推算出个别住户的选择：不得张贴，不要转发。",

@@ -16,6 +16,7 @@ pub(super) fn remarks(checked: &Checked, lang: Language) -> String {
     let report = &record.report;
     let mut notes = Vec::new();
     notes.extend(edition::describe_secrecy(checked, lang).map(str::to_owned));
+    notes.extend(edition::suggest_exact(checked, lang).map(str::to_owned));
     notes.extend(describe_parking(report, lang));
     notes.extend(describe_assumed_rules(report, lang));
     notes.extend(

@@ -95,6 +95,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     let later_url = checked.later_entries_url().filter(|_| checked.has_newer_checkpoint());
     commands.extend(later_url.map(|url| printable(&url, human::MAX_URL_CHARS)));
 
+    let is_file_private = edition::is_restricted(&checked.record);
     let [[own_vote_zh, own_vote_en], _] = describe_credentials(&checked.record);
     Sheet {
         lang,
@@ -123,6 +124,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         rows: result.map(|result| list_rows(result, lang)).unwrap_or_default(),
         notes,
         printed_notes,
+        terminal_hint: edition::suggest_exact(checked, lang),
         limits: [[["是否本人投票", own_vote_zh], ["Who voted", own_vote_en]]]
             .into_iter()
             .chain(LIMITS)
@@ -133,11 +135,8 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
             Code::from_digest(lang.pick("结果校验码", "Result code"), *digest, advice)
         }),
         commands,
-        file_name: if edition::is_restricted(&checked.record) {
-            "full-record.zip"
-        } else {
-            "record.zip"
-        },
+        file_name: if is_file_private { "full-record.zip" } else { "record.zip" },
+        is_file_private,
     }
 }
 

@@ -86,6 +86,19 @@ fn exact_areas_are_printed_only_on_request() {
 }
 
 #[test]
+fn only_a_public_file_is_submitted_with_its_report() {
+    let world = proposal();
+    let draft = Draft::new(Scenario::honest(&world));
+
+    let [text, html] = report(&draft, "full.zip --lang zh");
+    assert!(text.contains("--exact") && !html.contains("--exact"), "{text}{html}");
+    assert!(!html.contains("连同文件提交") && !html.contains("任何人都能重做"), "{html}");
+
+    let [text, html] = report(&draft, "public.zip --lang zh");
+    assert!(html.contains("连同文件提交") && !text.contains("--exact"), "{text}{html}");
+}
+
+#[test]
 fn signed_ballots_have_no_areas_to_hide() {
     let agenda = |agenda: &mut Agenda| {
         version_3(agenda);
