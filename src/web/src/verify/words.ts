@@ -133,7 +133,7 @@ export const W = {
     'Debian ships belenios-tool, which we did not write. Its verify command misses some invalid ballots, so also run verify-ballot on each one. It does not check for omitted ballots, and does not cover paper ballots, the roll or the legal majorities.',
   ),
   ours: said('我们的命令行程序核对文件里的全部内容：', 'Our own program checks everything in the file:'),
-  save: said('保存检查报告', 'Save the report (JSON)'),
+  save: said('保存检查数据（JSON）', 'Save the check data (JSON)'),
   saveHint: said('与 yepiao verify --json 格式相同', 'in the format of yepiao verify --json'),
   offline: said('保存这个检查页，断网也能用', 'Save this page for offline use'),
   conclusion: said('结论', 'Conclusion'),

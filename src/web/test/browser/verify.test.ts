@@ -195,7 +195,7 @@ test.describe('a good record', () => {
     // The report for machines is the program's, to the letter.
     await page.getByText('逐项检查').click();
     const saved = page.waitForEvent('download');
-    await page.getByRole('button', { name: '保存检查报告' }).click();
+    await page.getByRole('button', { name: '保存检查数据' }).click();
     const report = JSON.parse(readFileSync(await (await saved).path(), 'utf8')) as object;
     const twin = JSON.parse(new TextDecoder().decode(bytesOf('honest-an_honest_record_is_valid_at_every_stage-4.zip.json'))) as object;
     expect({ ...report, file: '' }).toEqual({ ...twin, file: '' });
@@ -289,6 +289,8 @@ test.describe('the two editions', () => {
     const exact = await printReport(page, 'full-edition-exact');
     expect(exact).toContain(area);
     expect(exact).toContain('【不得张贴】');
+
+    await expect(page.locator('button:has-text("保存检查数据") + .hint')).toContainText('不得张贴或转发');
     await context.close();
   });
 });

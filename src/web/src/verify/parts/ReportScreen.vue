@@ -48,6 +48,9 @@ defineEmits<{ kept: [files: File[]] }>();
 const SAVE_RECORD = bilingual('保存这份选举档案', 'Save this record');
 
 const record = computed(() => (opened.kind === 'record' && !damaged ? opened.report : undefined));
+const restriction = computed(() =>
+  opened.kind === 'record' && hasPrivateAreas(opened.report) ? EDITION_TEXTS.doNotPost : undefined,
+);
 const printsExactAreas = ref(false);
 const sheet = computed(() =>
   opened.kind === 'record'
@@ -128,7 +131,7 @@ function save(): void {
     <p>{{ t(VERIFY_TEXTS.checksHint) }}</p>
     <CheckList v-for="(group, index) in checks.others" :key="index" v-bind="group" />
     <button type="button" class="button" @click="save">{{ t(VERIFY_TEXTS.save) }}</button>
-    <p class="hint">{{ t(VERIFY_TEXTS.saveHint) }}</p>
+    <p class="hint">{{ t(restriction ?? VERIFY_TEXTS.saveHint) }}</p>
   </FoldPart>
   <section
     class="card band conclusion"
