@@ -178,6 +178,15 @@ impl Page<'_> {
 
         let mut text = self.heading("参加情况", "Turnout");
         text.push_str(&self.render_warning());
+        if weighted {
+            // An archive does not say whether its poll publishes exact areas.
+            let restriction = self.lang.pick(
+                "按面积计的票数就是精确面积，可能推算出个别住户的选择。除非公开页已经公布，不得张贴或转发。",
+                "Votes weighted by area are exact areas, which can reveal a household's choice. Do \
+                 not post or share them unless the poll's public page does.",
+            );
+            text.push_str(&wrap_hanging("  ", restriction));
+        }
         text.push_str(&line(self.lang.pick("有权投票  ", "eligible  "), *entitled));
         text.push_str(&line(self.lang.pick("已经计入  ", "counted   "), *counted));
         text.push_str(&match self.lang {

@@ -35,6 +35,14 @@ pub(super) fn name(record: &AuditedRecord, lang: Language) -> Option<&'static st
     (record.report.format == RecordFormat::TwoEditions).then_some(name)
 }
 
+/// Says that a report must not be passed on. This belongs before its first exact area.
+pub(super) fn describe_restriction(checked: &Checked, lang: Language) -> Option<&'static str> {
+    (is_restricted(&checked.record) && checked.figures == Edition::Full).then_some(lang.pick(
+        "这份报告有精确面积，可能推算出个别住户的选择：不得张贴，不要转发。",
+        "Do not post or forward this report. Its exact areas can reveal a household's choice.",
+    ))
+}
+
 /// Tells the person who runs the command how to see the areas that the report withholds.
 pub(super) fn suggest_exact(checked: &Checked, lang: Language) -> Option<&'static str> {
     (is_restricted(&checked.record) && checked.figures == Edition::Public)
@@ -63,10 +71,8 @@ pub(super) fn describe_secrecy(checked: &Checked, lang: Language) -> Option<&'st
             "The exact areas were checked, but only ranges are shown, so as not to reveal a \
              household's choice. Do not forward the full record.",
         ],
-        (RecordFormat::TwoEditions, Edition::Full, Edition::Full) => [
-            "这份报告有精确面积，可能推算出个别住户的选择：不得张贴，不要转发。",
-            "Do not post or forward this report. Its exact areas can reveal a household's choice.",
-        ],
+        // Such a report starts with `describe_restriction`.
+        (RecordFormat::TwoEditions, Edition::Full, Edition::Full) => return None,
         (RecordFormat::Single, Edition::Full, _) => [
             "不公布单张选票。但按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。",
             "Individual ballots are not published, but totals by area can reveal a household's \

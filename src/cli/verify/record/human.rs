@@ -30,6 +30,7 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
     let report = &checked.record.report;
     let page = RecordPage { lang, report, checked };
     let mut text = page.render_summary(given);
+    text.extend(edition::describe_restriction(checked, lang).map(|line| wrap_hanging("", line)));
     if report.is_damaged() {
         text.push_str(&page.render_damage());
         text.push_str(&page.render_conclusion(checked));

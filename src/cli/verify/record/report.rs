@@ -174,12 +174,11 @@ fn write_caveat(checked: &Checked, verdict: Verdict, lang: Language) -> String {
         human::conclude(checked, lang)
     };
 
-    match edition::name(&checked.record, lang) {
-        Some(name) => {
-            lang.select([format!("这是{name}。{caveat}"), format!("This is the {name}. {caveat}")])
-        }
-        None => caveat,
-    }
+    let name = edition::name(&checked.record, lang)
+        .map(|name| lang.select([format!("这是{name}。"), format!("This is the {name}.")]));
+    let sentences =
+        [name.as_deref(), edition::describe_restriction(checked, lang), Some(caveat.as_str())];
+    sentences.into_iter().flatten().collect::<Vec<_>>().join(lang.pick("", " "))
 }
 
 /// Explains that the record cannot prove who voted. Returns one text for the list of limitations

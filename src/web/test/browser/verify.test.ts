@@ -281,6 +281,8 @@ test.describe('the two editions', () => {
     expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
     const [area = 'none'] = /[\d,]+\.\d\d/.exec(await page.locator('.results').innerText()) ?? [];
 
+    await expect(page.locator('.verdict + .note')).toContainText('不得张贴或转发');
+
     const usual = await printReport(page, 'full-edition-ranges');
     expect(usual).toMatch(/重算结果与档案一致[^]*核对的是完整档案[^]*精确面积已经核对/);
     expect(usual).not.toContain(area);
@@ -417,6 +419,7 @@ test.describe('a bad one is red and says why:', () => {
     await page.getByRole('button', { name: '核对另一个文件' }).click();
     await audit(page, 'mini.bel', archives.get('valid/mini.bel') as Uint8Array);
     expect(await conclusion(page).textContent()).toContain('各项检查都通过');
+    await expect(page.locator('.verdict + .note')).toContainText('不得张贴或转发');
     await shoot(page, 'good-archive-dark-1280');
     await context.close();
   });

@@ -82,7 +82,10 @@ fn exact_areas_are_printed_only_on_request() {
 
     let [text, html] = report(&draft, "full.zip --lang en --exact");
     assert!(EXACT.iter().all(|area| text.contains(area)), "{text}");
-    assert!(html.contains(EXACT[0]) && has(&html, "Do not post") && has(&text, "Do not post"));
+    for text in [text, html] {
+        let (before, _) = text.split_once(EXACT[0]).unwrap();
+        assert!(has(before, "Do not post"), "{text}");
+    }
 }
 
 #[test]

@@ -51,6 +51,9 @@ export interface ArchiveReport {
 /** Whether nothing that was checked is wrong. It takes the whole file to say so: an archive without a Setup is not valid. */
 export const isValid = ({ stage, checks }: ArchiveReport): boolean => stage !== 'nothing' && !checks.some(isWrong);
 
+/** Whether the voters have weights, which in Yepiao's archives are their areas. */
+export const isWeighted = ({ entitled }: ArchiveReport): boolean => BigInt(entitled.voters) !== entitled.weight;
+
 /** The sentence a court clerk reads. In Chinese the file is never called 有效: that word is the law's, for the vote itself. */
 export function conclusion(report: ArchiveReport): Said {
   if (report.stage === 'nothing') {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What an archive by itself counts: voters, ballots, and the totals of each question. */
 import { computed } from 'vue';
-import type { ArchiveReport } from '../../audit/archive/report.ts';
+import { isWeighted, type ArchiveReport } from '../../audit/archive/report.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { count } from '../figures.ts';
 import { langOf, say } from '../../base/lang.ts';
@@ -10,7 +10,7 @@ import { W } from '../words.ts';
 const { report, valid } = defineProps<{ report: ArchiveReport; valid: boolean }>();
 
 /** Where everybody counts 1, the weight would only repeat the number. */
-const weighted = computed(() => BigInt(report.entitled.voters) !== report.entitled.weight);
+const weighted = computed(() => isWeighted(report));
 
 function voters({ voters: own, weight }: ArchiveReport['entitled']): Said {
   return weighted.value

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 /** Shows an audit's verdict, any failures, the user's ballot and the result. Other details are collapsed. */
-import { ListChecks } from 'lucide';
+import { ListChecks, LockKeyhole } from 'lucide';
 import { computed, ref } from 'vue';
+import { isWeighted } from '../../audit/archive/report.ts';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
 import { keyFactsOf, notesOf, warningsOf } from '../../audit/record/warnings.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { saveBytes } from '../../base/save.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
@@ -48,9 +50,10 @@ defineEmits<{ kept: [files: File[]] }>();
 const SAVE_RECORD = bilingual('保存这份选举档案', 'Save this record');
 
 const record = computed(() => (opened.kind === 'record' && !damaged ? opened.report : undefined));
-const restriction = computed(() =>
-  opened.kind === 'record' && hasPrivateAreas(opened.report) ? EDITION_TEXTS.doNotPost : undefined,
-);
+const restriction = computed(() => {
+  if (opened.kind === 'record') return hasPrivateAreas(opened.report) ? EDITION_TEXTS.doNotPost : undefined;
+  return isWeighted(opened.report) ? EDITION_TEXTS.doNotPostArchive : undefined;
+});
 const printsExactAreas = ref(false);
 const sheet = computed(() =>
   opened.kind === 'record'
@@ -90,6 +93,9 @@ function save(): void {
 
 <template>
   <VerdictCard :opened="opened" :holds="holds" :is-undecided="isUndecided" :verdict="verdict" :failing="failing" />
+  <p v-if="restriction" class="note">
+    <AppIcon :icon="LockKeyhole" />{{ t(restriction) }}
+  </p>
   <section v-if="checks.failed.length > 0" class="card" aria-labelledby="failures">
     <h2 id="failures">{{ t(VERIFY_TEXTS.failures) }}</h2>
     <CheckList v-for="(group, index) in checks.failed" :key="index" v-bind="group" />
@@ -112,7 +118,6 @@ function save(): void {
   </ReportActions>
   <template v-if="record">
     <ResultCards v-if="opened.valid && record.items" :report="record" />
-    <p v-if="hasPrivateAreas(record)" class="hint">{{ t(EDITION_TEXTS.doNotPost) }}</p>
     <p v-for="(line, index) in notesOf(record)" :key="`note${index}`">{{ t(line) }}</p>
     <p v-for="(line, index) in keyFactsOf(record)" :key="`fact${index}`" class="hint">{{ t(line) }}</p>
   </template>
