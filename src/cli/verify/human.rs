@@ -187,6 +187,12 @@ impl Page<'_> {
             );
             text.push_str(&wrap_hanging("  ", restriction));
         }
+        let scope = self.lang.pick(
+            "这个文件只有网上投的票，不含纸质选票，所以数字可能比公告上的少。全部票数请用选举档案 record.zip 核对。",
+            "This file has only the online ballots, not the paper ones, so its figures may be \
+             lower than the posted result. Verify record.zip to count them all.",
+        );
+        text.push_str(&wrap_hanging("  ", scope));
         text.push_str(&line(self.lang.pick("有权投票  ", "eligible  "), *entitled));
         text.push_str(&line(self.lang.pick("已经计入  ", "counted   "), *counted));
         text.push_str(&match self.lang {

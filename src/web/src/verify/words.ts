@@ -54,6 +54,10 @@ export const W = {
     '结果（还没有公布，由保管人已开出的数据算得）',
     "Result (not published yet; computed from the partial decryptions)",
   ),
+  onlineOnly: said(
+    '这个文件只有网上投的票，不含纸质选票，所以数字可能比公告上的少。全部票数请用选举档案 record.zip 核对。',
+    'This file has only the online ballots, not the paper ones, so its figures may be lower than the posted result. Verify record.zip to count them all.',
+  ),
   sentences: said('法律表述', 'Legal wording'),
   law: said('民法典第 278 条', 'Civil Code, article 278'),
   figures: said('全部数字', 'All figures'),

@@ -420,6 +420,7 @@ test.describe('a bad one is red and says why:', () => {
     await audit(page, 'mini.bel', archives.get('valid/mini.bel') as Uint8Array);
     expect(await conclusion(page).textContent()).toContain('各项检查都通过');
     await expect(page.locator('.verdict + .note')).toContainText('不得张贴或转发');
+    await expect(page.getByText('不含纸质选票，所以')).toBeVisible();
     await shoot(page, 'good-archive-dark-1280');
     await context.close();
   });

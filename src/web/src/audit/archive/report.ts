@@ -84,7 +84,7 @@ export function conclusion(report: ArchiveReport): Said {
       );
     case 'result':
       return said(
-        '各项检查都通过：公布的结果就是文件里选票的正确计票结果。',
+        '各项检查都通过：上面的数字就是文件里选票的正确计票结果。',
         'This file is valid: its result is the correct count of its ballots.',
       );
   }

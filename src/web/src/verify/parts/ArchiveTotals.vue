@@ -35,6 +35,7 @@ const questions = computed(() => {
 </script>
 
 <template>
+  <p v-if="report.election" class="panel">{{ say(W.onlineOnly) }}</p>
   <section v-if="questions" class="card" aria-labelledby="result">
     <h2 id="result">{{ say(report.totals?.source === 'opened' ? W.unpublished : W.result) }}</h2>
     <p v-if="!valid" class="panel bad">{{ say(W.notRelied) }}</p>
