@@ -131,6 +131,10 @@ describe('the printed report', () => {
     expect(toText(exact.warnings)).toContain('㎡');
   });
 
+  it('starts with what the record proves about the areas', async () => {
+    expect((await print('proposal-full')).caveat.zh).toMatch(/^核对的是完整档案。精确面积已经核对，与结论一致。/);
+  });
+
   it('refers owners to a trustee only if the poll has any', async () => {
     expect(toText((await print('proposal-public')).notes)).toContain('请街道或钥匙保管人核对');
     expect(toText((await print('paper-only-public')).notes)).toContain('请街道核对');

@@ -35,6 +35,17 @@ pub(super) fn name(record: &AuditedRecord, lang: Language) -> Option<&'static st
     (record.report.format == RecordFormat::TwoEditions).then_some(name)
 }
 
+/// Says what a valid record with a result proves about the areas.
+pub(super) fn describe_area_check(record: &AuditedRecord, lang: Language) -> Option<&'static str> {
+    (record.report.format == RecordFormat::TwoEditions
+        && record.decision.is_some()
+        && record.report.edition == Edition::Full)
+        .then_some(lang.pick(
+            "精确面积已经核对，与结论一致。",
+            "The exact areas were checked, and agree with the outcome.",
+        ))
+}
+
 /// Says that a report must not be passed on. This belongs before its first exact area.
 pub(super) fn describe_restriction(checked: &Checked, lang: Language) -> Option<&'static str> {
     (is_restricted(&checked.record) && checked.figures == Edition::Full).then_some(lang.pick(
@@ -67,8 +78,8 @@ pub(super) fn describe_secrecy(checked: &Checked, lang: Language) -> Option<&'st
         ],
         _ if !is_secret(record) => return None,
         (RecordFormat::TwoEditions, Edition::Full, Edition::Public) => [
-            "核对用的是精确面积。为防止推算出各户的选择，这里只列按人数推算的范围。完整档案不要转发。",
-            "The exact areas were checked, but only ranges are shown, so as not to reveal a \
+            "为防止推算出各户的选择，这里只列按人数推算的范围。完整档案不要转发。",
+            "Only the ranges that the head counts imply are shown, so as not to reveal a \
              household's choice. Do not forward the full record.",
         ],
         // Such a report starts with `describe_restriction`.

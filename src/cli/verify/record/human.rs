@@ -494,7 +494,11 @@ pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
                     let [zh, en] = edition::ATTESTED;
                     lang.select([format!("各项检查都通过。{zh}"), format!("This record is valid. {en}")])
                 }
-                None => record_conclusion(report, lang),
+                None => {
+                    let mut sentences = vec![record_conclusion(report, lang)];
+                    sentences.extend(edition::describe_area_check(&checked.record, lang).map(str::to_owned));
+                    sentences.join(lang.pick("", " "))
+                }
             };
         }
         Agreement::OtherPoll => lang.select(OTHER_POLL),

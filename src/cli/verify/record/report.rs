@@ -176,8 +176,14 @@ fn write_caveat(checked: &Checked, verdict: Verdict, lang: Language) -> String {
 
     let name = edition::name(&checked.record, lang)
         .map(|name| lang.select([format!("这是{name}。"), format!("This is the {name}.")]));
-    let sentences =
-        [name.as_deref(), edition::describe_restriction(checked, lang), Some(caveat.as_str())];
+    let areas =
+        edition::describe_area_check(&checked.record, lang).filter(|_| verdict == Verdict::Valid);
+    let sentences = [
+        name.as_deref(),
+        areas,
+        edition::describe_restriction(checked, lang),
+        Some(caveat.as_str()),
+    ];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(lang.pick("", " "))
 }
 

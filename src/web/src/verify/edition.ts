@@ -4,6 +4,7 @@ import { findRange, type AreaRange } from '../audit/outcome/area-bounds.ts';
 import type { Weight } from '../audit/outcome/weight.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { isPaperOnly } from './paper-only.ts';
+import { joinSentences } from './sheet/sheet.ts';
 import type { RecordView } from './work/messages.ts';
 
 /** A head count with its exact area, or with the range that it implies. */
@@ -22,11 +23,18 @@ export const EDITION_CHECKED: Readonly<Record<Edition, Bilingual>> = {
     '核对的是公开档案：人数是精确的，各选项的面积只有范围。',
     'Checked: the public record, which has exact head counts and a range for each answer’s area.',
   ),
-  full: bilingual(
-    '核对的是完整档案：人数和面积都是精确的。',
-    'Checked: the full record, which has exact head counts and areas.',
-  ),
+  full: bilingual('核对的是完整档案。', 'Checked: the full record.'),
 };
+
+const AREAS_VERIFIED = bilingual(
+  '精确面积已经核对，与结论一致。',
+  'The exact areas were checked, and agree with the outcome.',
+);
+
+/** Names a valid record's edition, and says what it proves about the areas. */
+export function describeEdition({ edition, items }: RecordView): Bilingual {
+  return joinSentences([EDITION_CHECKED[edition], edition === 'full' && items && AREAS_VERIFIED]);
+}
 
 export const EDITION_TEXTS = {
   attested: bilingual(
@@ -38,8 +46,8 @@ export const EDITION_TEXTS = {
     'Each area is the range that its head count implies: the solid bar ends at the least, and the faint bar at the most.',
   ),
   whyRangesAfterCheck: bilingual(
-    '精确面积已经核对，与上面的结论一致。为防止推算出各户的选择，这里只写按人数算出的范围。',
-    "The exact areas were checked, and give these outcomes. They could reveal a household's choice, so this report shows only the ranges that the head counts imply.",
+    '为防止推算出各户的选择，这里只写按人数算出的范围。',
+    "Exact areas could reveal a household's choice, so this report shows only the ranges that the head counts imply.",
   ),
   doNotPost: bilingual(
     '含精确面积，可能推算出个别住户的选择，不得张贴或转发。',

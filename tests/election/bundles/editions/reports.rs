@@ -137,6 +137,9 @@ fn a_report_names_its_edition_and_claims_no_more_than_it_checked() {
         let [text, html] = report(draft, &format!("{file} --lang en"));
         assert!(has(&text, &format!("Edition {edition}")) && !has(&text, ATTESTED), "{text}");
         assert!(has(&html, &format!("This is the {edition}")), "{html}");
+        for text in [&text, &html] {
+            assert_eq!(has(text, "The exact areas were checked"), file == "full.zip", "{text}");
+        }
         assert!(has(&html, "recount agrees") && !has(&html, ATTESTED), "{html}");
     }
 }

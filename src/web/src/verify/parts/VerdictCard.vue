@@ -4,7 +4,7 @@ import { Check, CircleHelp, X } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { EDITION_CHECKED } from '../edition.ts';
+import { describeEdition } from '../edition.ts';
 import { summarize } from '../outcome.ts';
 import { isPaperOnly } from '../paper-only.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
@@ -65,7 +65,7 @@ const COMMA = bilingual('、', ', ');
       />
       <p class="hint caveat">
         <template v-if="opened.kind === 'record'">
-          {{ t(EDITION_CHECKED[opened.report.edition]) }}<br />
+          {{ t(describeEdition(opened.report)) }}<br />
         </template>
         {{ t(caveat) }}
         <a

@@ -10,7 +10,15 @@ import { day } from '../../base/figures.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { tagOf } from '../../public/result/verdict.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
-import { EDITION_CHECKED, EDITION_TEXTS, explainRanges, hasPrivateAreas, inPublicTerms, toVotes } from '../edition.ts';
+import {
+  describeEdition,
+  EDITION_CHECKED,
+  EDITION_TEXTS,
+  explainRanges,
+  hasPrivateAreas,
+  inPublicTerms,
+  toVotes,
+} from '../edition.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
 import { levels } from '../remarks.ts';
@@ -185,15 +193,15 @@ function describeAreas(checked: RecordView, printed: RecordView): Bilingual[] {
   return [bilingual(`第 ${numbers.join('、')} 项：${zh}`, `${items}: ${en}`), explainRanges(checked)];
 }
 
-const writeCaveat = ({ stage, log, edition }: RecordView): Bilingual =>
+const writeCaveat = (report: RecordView): Bilingual =>
   joinSentences([
-    EDITION_CHECKED[edition],
+    describeEdition(report),
     bilingual(
       '这只说明档案里的票加对了，不证明每一票都是业主本人投的。',
       'This shows that the votes were added correctly, not that the owners themselves cast them.',
     ),
-    stage === 'counted' &&
-      log.papers > 0 &&
+    report.stage === 'counted' &&
+      report.log.papers > 0 &&
       bilingual(
         '纸质选票的合计取自计票人的计票单，没有重数。',
         'Paper totals come from the tellers’ sheets and were not recounted.',
