@@ -133,6 +133,8 @@ describe('the printed report', () => {
 
   it('starts with what the record proves about the areas', async () => {
     expect((await print('proposal-full')).caveat.zh).toMatch(/^核对的是完整档案。精确面积已经核对，与结论一致。/);
+    expect((await print('landslide-public')).caveat.zh).toContain('人数已足以证明');
+    expect((await print('proposal-public')).caveat.zh).not.toContain('人数已足以证明');
   });
 
   it('refers owners to a trustee only if the poll has any', async () => {

@@ -1,5 +1,6 @@
 //! Decides which areas a report shows, and says which edition of a record was checked.
 
+use yepiao_election::certificate::public::AreaCheck;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::package::Secrecy;
 use yepiao_election::record::{AuditedRecord, Edition, RecordFormat};
@@ -37,13 +38,20 @@ pub(super) fn name(record: &AuditedRecord, lang: Language) -> Option<&'static st
 
 /// Says what a valid record with a result proves about the areas.
 pub(super) fn describe_area_check(record: &AuditedRecord, lang: Language) -> Option<&'static str> {
-    (record.report.format == RecordFormat::TwoEditions
-        && record.decision.is_some()
-        && record.report.edition == Edition::Full)
-        .then_some(lang.pick(
+    let checks = &record.public.as_ref()?.area_checks;
+    match record.report.edition {
+        Edition::Full => Some(lang.pick(
             "精确面积已经核对，与结论一致。",
             "The exact areas were checked, and agree with the outcome.",
-        ))
+        )),
+        Edition::Public => {
+            checks.iter().all(|check| *check == AreaCheck::Implied).then_some(lang.pick(
+                "人数已足以证明面积的结论：面积不论是范围里的哪个数，结果都一样。",
+                "The head counts already prove the outcome by area: no area within the ranges \
+                 would change it.",
+            ))
+        }
+    }
 }
 
 /// Says that a report must not be passed on. This belongs before its first exact area.

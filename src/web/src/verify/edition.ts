@@ -30,10 +30,16 @@ const AREAS_VERIFIED = bilingual(
   '精确面积已经核对，与结论一致。',
   'The exact areas were checked, and agree with the outcome.',
 );
+const AREAS_IMPLIED = bilingual(
+  '人数已足以证明面积的结论：面积不论是范围里的哪个数，结果都一样。',
+  'The head counts already prove the outcome by area: no area within the ranges would change it.',
+);
 
 /** Names a valid record's edition, and says what it proves about the areas. */
 export function describeEdition({ edition, items }: RecordView): Bilingual {
-  return joinSentences([EDITION_CHECKED[edition], edition === 'full' && items && AREAS_VERIFIED]);
+  const isImplied = items?.every(({ areaCheck }) => areaCheck === 'implied');
+  const areas = edition === 'full' ? items && AREAS_VERIFIED : isImplied && AREAS_IMPLIED;
+  return joinSentences([EDITION_CHECKED[edition], areas]);
 }
 
 export const EDITION_TEXTS = {

@@ -123,7 +123,7 @@ fn a_report_names_its_edition_and_claims_no_more_than_it_checked() {
     for text in [&text, &html] {
         assert!(has(text, "public record") && has(text, ATTESTED), "{text}");
         assert!(!has(text, "recount agrees") && !has(text, "the result matches"), "{text}");
-        assert!(!has(text, "Both archives"), "{text}");
+        assert!(!has(text, "Both archives") && !has(text, "already prove"), "{text}");
     }
     assert!(has(
         &html,
@@ -139,6 +139,7 @@ fn a_report_names_its_edition_and_claims_no_more_than_it_checked() {
         assert!(has(&html, &format!("This is the {edition}")), "{html}");
         for text in [&text, &html] {
             assert_eq!(has(text, "The exact areas were checked"), file == "full.zip", "{text}");
+            assert_eq!(has(text, "head counts already prove"), file == "public.zip", "{text}");
         }
         assert!(has(&html, "recount agrees") && !has(&html, ATTESTED), "{html}");
     }
