@@ -119,6 +119,7 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
     const published = await save(page, page.getByRole('link', { name: '下载选举档案' }), 'record.zip');
     const full = await save(page, page.getByRole('button', { name: /^下载完整档案/ }), 'full-record.zip');
     expect([published.has('area.bel'), full.has('area.bel')]).toEqual([false, true]);
+    await expect(page.getByRole('link', { name: /打印核验报告/ })).toHaveAttribute('href', '/verify');
   });
 
   await consoles.step('the console notices exact figures that were not signed', async () => {

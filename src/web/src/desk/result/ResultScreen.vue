@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows the progress of the count, and then the result with its printouts, record and next step. */
 import { Download, LockKeyhole, RefreshCw } from 'lucide';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -82,9 +82,11 @@ const saveRecord = (): Promise<void> =>
     saveBytes(await download(recordPath), 'record.zip');
     tell(TEXTS.recordIs);
   });
+const hasFullRecord = ref(false);
 const downloadFullRecord = (): Promise<void> =>
   send(async () => {
     await saveFullRecord(community, poll);
+    hasFullRecord.value = true;
     tell(TEXTS.fullRecordIs);
   });
 </script>
@@ -153,6 +155,9 @@ const downloadFullRecord = (): Promise<void> =>
               <button type="button" class="quiet" :disabled="sending" @click="downloadFullRecord">
                 {{ t(TEXTS.fullRecord) }}
               </button>
+            </p>
+            <p v-if="hasFullRecord">
+              <a class="button" href="/verify" target="_blank" rel="noopener">{{ t(TEXTS.verifyFullRecord) }}</a>
             </p>
             <RoundLink :poll="progress.poll" />
             <p v-if="counted.result.annulled.length > 0 && progress.timeline.can_repeat && roles.includes('chair')">

@@ -31,6 +31,10 @@ export const TEXTS = {
     '完整档案正在下载，文件名是 full-record.zip。凭它可以核对面积，也可能推算出个别住户的选择，请只交给街道、审计人或钥匙保管人。',
     'Downloading full-record.zip. It proves the areas, but can also reveal a household’s choice. Give it only to the subdistrict office, an auditor or a trustee.',
   ),
+  verifyFullRecord: bilingual(
+    '到核对页选择 full-record.zip，再打印核验报告',
+    'Open full-record.zip on the verification page, and print the report there',
+  ),
   publicResult: bilingual('到公开页看结果', 'See the result on the public page'),
   toRepeat: bilingual('去重新表决', 'Hold a new poll'),
   next: bilingual('看下一步', 'See the next step'),
