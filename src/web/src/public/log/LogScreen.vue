@@ -118,7 +118,7 @@ const save = (name: string, text: string): void => saveBytes(new Blob([text], { 
         <button type="button" class="button" @click="save(`checkpoint-${head.checkpoint.size}.txt`, head.note)">{{ say(W.keep) }}</button>
       </FoldPart>
     </template>
-    <CodeFold :name="W.phi" :code="phi" />
+    <CodeFold :name="W.phi" :code="phi" :hint="W.phiHint" />
   </AskedPart>
 
   <section class="card" aria-labelledby="list">

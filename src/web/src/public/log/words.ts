@@ -34,5 +34,9 @@ export const W = {
   numberEnd: said('条', ''),
   tracker: said('查票码', 'Tracking code'),
   phi: said('选举校验码', 'Election digest'),
+  phiHint: said(
+    '和核验报告上的相同，就说明是同一次表决。',
+    'If it matches the fingerprint in a verification report, both are about the same poll.',
+  ),
   note: said('防改码原文', 'The signed text'),
 } satisfies Record<string, Said>;

@@ -4,7 +4,12 @@ import { Hash } from 'lucide';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 
-defineProps<{ name: Bilingual; code: string }>();
+defineProps<{
+  name: Bilingual;
+  code: string;
+  /** What to compare the code with, if no notice prints it. */
+  hint?: Bilingual;
+}>();
 const HOW = bilingual(
   '和纸质公告上印的相同，就说明内容没有改过。',
   'If it matches the posted notice, nothing was changed.',
@@ -13,7 +18,7 @@ const HOW = bilingual(
 
 <template>
   <FoldPart :title="t(name)" :icon="Hash">
-    <p class="small soft">{{ t(HOW) }}</p>
+    <p class="small soft">{{ t(hint ?? HOW) }}</p>
     <code class="digest">{{ code }}</code>
   </FoldPart>
 </template>
