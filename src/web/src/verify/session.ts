@@ -31,6 +31,8 @@ const MAX_PAGES = 50;
 const PAGE_SIZE = 200;
 /** An `election.json`. */
 const MAX_ELECTION = 16 << 20;
+/** A code copied from a notice, with or without its label. */
+const PRINTED_DIGEST = /^(?:.{2}校验码)?[0-9a-f]{32,64}$/i;
 
 const LATER_UNCHECKED = said(
   '没能核对计票以后的公开记录。后来有没有异议成立、结果有没有更正，请看结果页。',
@@ -103,9 +105,10 @@ export function useSession(evidence?: EvidenceState) {
       state.timeLeft = estimate(progress, performance.now());
     }, listing);
     if (found.kind === 'neither') {
+      const isBrokenZip = found.why === 'foreign' && (await file.slice(0, 2).text()) === 'PK';
       state.step = 'start';
       state.isOtherZip = found.why === 'no-manifest' && !found.fault;
-      state.problem = joinSentences([{ empty: W.empty, foreign: W.foreign, 'no-manifest': W.noManifest, folder: W.otherFolder }[found.why], found.fault]);
+      state.problem = joinSentences([{ empty: W.empty, foreign: W.foreign, 'no-manifest': W.noManifest, folder: W.otherFolder }[found.why], isBrokenZip && W.truncated, found.fault]);
       return;
     }
     if (found.kind === 'evidence') {
@@ -332,7 +335,8 @@ export function useSession(evidence?: EvidenceState) {
 
   async function openPasted(text: string): Promise<void> {
     const link = text.includes('#c1.') ? undefined : readPollLink(text);
-    if (!link) await showReveal(text.trim().replace(/^.*#/, ''));
+    if (PRINTED_DIGEST.test(text.replace(/\s/g, ''))) state.problem = W.pastedDigest;
+    else if (!link) await showReveal(text.trim().replace(/^.*#/, ''));
     else if (isSingleFile || link.host !== location.host) state.problem = W.otherSite;
     else await fetchAndAudit(link.poll);
   }

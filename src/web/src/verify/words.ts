@@ -46,6 +46,7 @@ export const W = {
   election: said('表决', 'Poll'),
   id: said('编号', 'Id'),
   fingerprint: said('选举校验码', 'Fingerprint'),
+  resultCode: said('结果校验码', 'Result code'),
   stage: said('进度', 'Stage'),
   trustees: said('钥匙保管人', 'Trustees'),
   unnamed: said('（未署名）', '(no name)'),
@@ -149,8 +150,13 @@ export const W = {
   moreEnd: said('处', 'more'),
   empty: said('空文件，请重新取得一份。', 'The file is empty. Download it again.'),
   foreign: said(
-    '这不是选举档案：应是完整的 record.zip、.bel 文件，或证据文件 evidence.zip。如果是下载来的，可能没有下完整，请重新下载。',
-    'This is not an election record. Choose a complete record.zip, .bel file or evidence.zip. If the download was interrupted, download it again.',
+    '这不是选举档案：应是完整的 record.zip、.bel 文件，或证据文件 evidence.zip。',
+    'This is not an election record. Choose a complete record.zip, .bel file or evidence.zip.',
+  ),
+  truncated: said('如果是下载来的，可能没有下完整，请重新下载。', 'If the download was interrupted, download it again.'),
+  pastedDigest: said(
+    '校验码不用输入。请先核对选举档案，再点“这是哪次表决”，看结果校验码和公告上的是不是一样。',
+    'You do not need to enter this code. Verify the record first, then compare the result code under “About this poll” with the notice.',
   ),
   noNote: said(
     '这不是回执或防改码，或者复制时损坏了，没有核对。请用最初保存的那一份。',

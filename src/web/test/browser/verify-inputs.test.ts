@@ -90,9 +90,15 @@ test('explains that a certificate alone cannot be verified, and verifies a folde
   await page.getByRole('button', { name: '选择文件夹' }).click();
   await (await chooser).setFiles(folder);
   await page.locator('.verdict.passed').waitFor();
-  expect(await printReport(page, 'folder')).toContain(/[0-9a-f]{8} [0-9a-f]{8}/.exec(advice)?.[0]);
+  const [resultCode = 'none'] = /[0-9a-f]{8}(?: [0-9a-f]{8}){3}/.exec(advice) ?? [];
+  expect(await printReport(page, 'folder')).toContain(resultCode);
+  await expect(page.locator('details', { hasText: '这是哪次表决' })).toContainText(resultCode);
 
   await page.getByRole('button', { name: '核对另一个文件' }).click();
+  await page.getByLabel('表决的网址').fill(resultCode);
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert')).toContainText('校验码不用输入');
+
   await page.getByLabel('表决的网址').fill(`${site.origin}/p/${poll}#/result`);
   await page.keyboard.press('Enter');
   await page.locator('.verdict.passed').waitFor();

@@ -426,14 +426,14 @@ test.describe('a bad one is red and says why:', () => {
   });
 
   for (const [name, bytes, words] of [
-    ['nothing', new Uint8Array(), '空文件'],
-    ['a text', utf8('hello'), '这不是选举档案'],
-    ['half a record', record.slice(0, record.length / 2), '这不是选举档案'],
+    ['nothing', new Uint8Array(), /空文件/],
+    ['a PDF', utf8('%PDF-1.7'), /这不是选举档案.*evidence\.zip。$/],
+    ['half a record', record.slice(0, record.length / 2), /这不是选举档案.*没有下完整/],
   ] as const) {
     test(name, async () => {
       const { page, context, complaints } = await visit();
       await choose(page, named('x', bytes));
-      expect(await page.getByRole('alert').textContent()).toContain(words);
+      expect(await page.getByRole('alert').textContent()).toMatch(words);
       expect(await conclusion(page).count()).toBe(0);
       expect(await axeViolations(page)).toEqual([]);
       expect(complaints).toEqual([]);

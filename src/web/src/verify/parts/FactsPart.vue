@@ -7,6 +7,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { bilingual, langOf, t, type Bilingual } from '../../i18n/index.ts';
 import { EDITION_NAMES } from '../edition.ts';
 import { stageOf } from '../outcome.ts';
+import { groupDigits } from '../sheet/sheet.ts';
 import { W as VERIFY_TEXTS } from '../words.ts';
 import type { Audited } from '../work/messages.ts';
 
@@ -22,10 +23,12 @@ function formatTrusteeNames(names: readonly (string | undefined)[]): string {
 const facts = computed(() => {
   const { election, trustees } = opened.kind === 'record' ? opened.report.archives[0] : opened.report;
   const rules = opened.kind === 'record' ? opened.report.remarks.rules : undefined;
+  const resultCode = opened.kind === 'record' ? opened.digests.result : undefined;
   const all: [Bilingual, string | undefined][] = [
     [VERIFY_TEXTS.file, file],
     [bilingual('档案种类', 'Edition'), opened.kind === 'record' ? t(EDITION_NAMES[opened.report.edition]) : undefined],
     [VERIFY_TEXTS.election, election?.parameters.name],
+    [VERIFY_TEXTS.resultCode, resultCode && groupDigits(resultCode)],
     [VERIFY_TEXTS.id, election?.parameters.uuid],
     [bilingual('第一轮的编号', 'First round'), opened.kind === 'record' ? opened.report.follows : undefined],
     [VERIFY_TEXTS.fingerprint, election?.phi],

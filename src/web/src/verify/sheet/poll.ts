@@ -262,7 +262,7 @@ function listCodes({ report, digests }: AuditedRecord): Code[] {
       hint: bilingual('应与名册公示上的相同', 'compare with the posted roll'),
     },
     {
-      label: bilingual('结果校验码', 'Result code'),
+      label: VERIFY_TEXTS.resultCode,
       code: groupDigits(digests.result ?? ''),
       hint: bilingual('应与纸质公告上的相同', 'compare with the paper notice'),
     },
