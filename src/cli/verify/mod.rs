@@ -151,10 +151,9 @@ pub(super) fn command(lang: Language) -> Command {
                     "a time stamp (.tsr) for the record",
                 )),
         )
-        .arg(file("report").long("report").value_name(lang.pick("文件", "FILE")).help(lang.pick(
-            "另存一页可以打印的核验报告（.html）",
-            "also write a one-page report to print (.html)",
-        )))
+        .arg(file("report").long("report").value_name(lang.pick("文件", "FILE")).help(
+            lang.pick("另存可以打印的核验报告（.html）", "also write a report to print (.html)"),
+        ))
         .arg(Arg::new("exact").long("exact").action(ArgAction::SetTrue).help(lang.pick(
             "列出完整档案里的精确面积；不得张贴",
             "show a full record's exact areas; do not post them",

@@ -20,15 +20,14 @@ use crate::cli::{CommandError, unix_seconds, version};
 
 /// The maximum length of a name or title from the file.
 const MAX_NAME_LEN: usize = 60;
-/// The maximum number of result rows on the page. More would need an unreadably small font.
-const MAX_ROWS: usize = 30;
 /// Font sizes in points, each with the columns and lines available after the header, headings and
 /// footer.
 const TYPE_SIZES: [(&str, usize, usize); 5] =
     [("10.5", 94, 27), ("9.5", 104, 33), ("8.5", 116, 39), ("7.5", 132, 47), ("6.5", 152, 57)];
 /// The width reserved for a term next to its description.
 const TERM_COLUMNS: usize = 24;
-const SMALLEST_TYPE: &str = "5.5";
+/// The font size of a report that needs more than one page.
+const MULTI_PAGE_TYPE: &str = "9.5";
 
 pub(super) const FILE_CODE_ADVICE: Text = [
     "相同即为同一个文件；重新压缩后会变",
@@ -265,7 +264,7 @@ impl Sheet {
         lines.concat()
     }
 
-    /// The largest font size at which everything fits on one page.
+    /// The largest font size at which everything fits on one page, if there is one.
     fn choose_type_size(&self) -> &'static str {
         let beside_terms = self.list_findings().map(|finding| width(&finding.text));
         let beside_terms = beside_terms.chain(self.list_limits().map(|[_, text]| width(text)));
@@ -275,7 +274,6 @@ impl Sheet {
         let labels = self
             .rows
             .iter()
-            .take(MAX_ROWS)
             .map(|row| width(&row.full_label(self.lang)).saturating_add(TERM_COLUMNS));
         let paragraphs = self
             .notes
@@ -297,7 +295,7 @@ impl Sheet {
         TYPE_SIZES
             .into_iter()
             .find(|(_, columns, lines)| fits(*columns, *lines))
-            .map_or(SMALLEST_TYPE, |(size, ..)| size)
+            .map_or(MULTI_PAGE_TYPE, |(size, ..)| size)
     }
 
     fn write_figures(&self) -> String {
@@ -311,7 +309,7 @@ impl Sheet {
             html.push(format!(
                 "<tr><th>{electorate}</th><th>{people}</th><th>{area}</th><th></th></tr>"
             ));
-            for row in self.rows.iter().take(MAX_ROWS) {
+            for row in &self.rows {
                 let label = escape(&row.full_label(lang));
                 let [people, area] = row.format_cells();
                 let conclusion = row.conclusion;
@@ -322,17 +320,9 @@ impl Sheet {
             html.push("</table>".to_owned());
         }
 
-        let left_out =
-            self.rows.len().checked_sub(MAX_ROWS).filter(|count| *count > 0).map(|count| {
-                lang.select([
-                    format!("另有 {count} 行印不下，见命令的输出。"),
-                    format!("{count} more rows are in the command's output."),
-                ])
-            });
         html.extend(
-            left_out
+            self.notes
                 .iter()
-                .chain(&self.notes)
                 .chain(&self.printed_notes)
                 .map(|note| format!("<p><small>{}</small></p>", escape(note))),
         );

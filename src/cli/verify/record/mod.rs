@@ -305,7 +305,7 @@ pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Com
         .map_err(|fault| CommandError(FileError::from_note_fault(fault, &bytes).line(path, lang)))
 }
 
-/// Prints the results, and writes the one-page report to `sheet_path`.
+/// Prints the results, and writes the printable report to `sheet_path`.
 pub(super) fn report(
     given: &Given<'_>,
     checked: Checked,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use yepiao_election::certificate::public::{AreaCheck, PublicItem, Votes};
 use yepiao_election::certificate::{Candidate, DecisionItem, Sentence};
 use yepiao_election::language::Language;
-use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict};
+use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Tie};
 use yepiao_election::package::Part;
 use yepiao_election::record::{AuditedRecord, Edition};
 use yepiao_election::weight::Weight;
@@ -39,9 +39,22 @@ pub(super) struct ShownItem<'r> {
 /// The outcome under the rule set's own reading.
 #[derive(Clone, Copy)]
 pub(super) enum Outcome<'r> {
-    Election { verdict: CommitteeVerdict, elected: &'r [Candidate] },
-    Proposal { verdict: MatterVerdict, majority: Majority },
-    Choice { verdict: MatterVerdict, majority: Majority, winner: Option<usize>, offers: usize },
+    Election {
+        verdict: CommitteeVerdict,
+        elected: &'r [Candidate],
+        alternates: &'r [usize],
+        ties: &'r [Tie],
+    },
+    Proposal {
+        verdict: MatterVerdict,
+        majority: Majority,
+    },
+    Choice {
+        verdict: MatterVerdict,
+        majority: Majority,
+        winner: Option<usize>,
+        offers: usize,
+    },
 }
 
 impl<'r> ShownResult<'r> {
@@ -86,8 +99,13 @@ impl<'r> ShownItem<'r> {
         let (took_part, outcome) = match item {
             DecisionItem::Committee(item) => {
                 let reading = &item.readings.by_rule;
-                let verdict = reading.verdict;
-                (reading.took_part, Outcome::Election { verdict, elected: &item.elected })
+                let outcome = Outcome::Election {
+                    verdict: reading.verdict,
+                    elected: &item.elected,
+                    alternates: &reading.alternates,
+                    ties: &reading.ties,
+                };
+                (reading.took_part, outcome)
             }
             DecisionItem::Matter(item) => {
                 let reading = &item.readings.by_rule;
@@ -126,8 +144,13 @@ impl<'r> ShownItem<'r> {
         let (took_part, outcome) = match item {
             PublicItem::Committee(item) => {
                 let reading = &item.readings.by_rule;
-                let verdict = reading.verdict;
-                (reading.took_part, Outcome::Election { verdict, elected: &item.elected })
+                let outcome = Outcome::Election {
+                    verdict: reading.verdict,
+                    elected: &item.elected,
+                    alternates: &reading.alternates,
+                    ties: &reading.ties,
+                };
+                (reading.took_part, outcome)
             }
             PublicItem::Matter(item) => {
                 let reading = &item.readings.by_rule;

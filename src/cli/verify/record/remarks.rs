@@ -179,7 +179,7 @@ pub(super) const fn level_name(level: Identification, lang: Language) -> &'stati
     }
 }
 
-/// The note on assumed rules, shortened for the one-page report.
+/// The note on assumed rules, shortened for the printable report.
 pub(super) fn count_assumed_rules(record: &AuditedRecord, lang: Language) -> Option<String> {
     let count = record.report.remarks.rules.as_ref().map_or(0, |rules| rules.assumed.len());
     (count > 0).then(|| {

@@ -1,4 +1,6 @@
-//! The one-page report on a record.
+//! The printable report on a record.
+
+use std::cmp::Reverse;
 
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
@@ -29,6 +31,8 @@ const PAPER_CAVEAT: Text = [
     "纸质选票的合计取自计票人的计票单，没有重数。",
     " Paper totals come from the tellers' sheets and were not recounted.",
 ];
+
+const NOT_ELECTED: Text = ["未当选", "not elected"];
 
 const LIMITS: [Text<[&str; 2]>; 4] = [
     [
@@ -358,7 +362,7 @@ fn describe_majorities(result: &ShownResult<'_>, lang: Language) -> String {
     let special = result.items.iter().enumerate().filter(|(_, item)| is_special(item));
     let special = list_numbers(special.map(|(position, _)| position), lang);
 
-    let mut text = if special.is_empty() {
+    if special.is_empty() {
         let text = lang.pick(
             "各事项按参与表决的业主算，须过半。",
             "Percentages are based on turnout; more than half is needed.",
@@ -369,28 +373,21 @@ fn describe_majorities(result: &ShownResult<'_>, lang: Language) -> String {
             format!("各事项按参与表决的业主算：第 {special} 项须达到四分之三，其余须过半。"),
             format!("Percentages are based on turnout: item {special} needs three quarters, and the rest need more than half."),
         ])
-    };
-    if result.items.iter().any(|item| !matches!(item.outcome, Outcome::Proposal { .. })) {
-        text.push_str(lang.pick(
-            "落选的候选人、选项未全部列出。",
-            " Losing candidates and options may be omitted.",
-        ));
     }
-    text
 }
 
 fn list_rows(result: &ShownResult<'_>, lang: Language) -> Vec<Row> {
     let mut rows = vec![Row::for_turnout(result.took_part, result.entitled, lang)];
     for (position, item) in result.items.iter().enumerate() {
         let number = position.saturating_add(1);
-        let (options, conclusion) = choose_options(item, lang);
-        let conclusion = if result.annulled.contains(&position) {
-            lang.pick("已撤销", "annulled")
-        } else {
-            conclusion
-        };
+        let is_annulled = result.annulled.contains(&position);
+        for (index, (option, (name, votes))) in rank_options(item).into_iter().enumerate() {
+            let conclusion = if is_annulled {
+                lang.pick("已撤销", "annulled")
+            } else {
+                name_outcome(item.outcome, option, index == 0, lang)
+            };
 
-        for (index, (name, votes)) in options.into_iter().enumerate() {
             // After a proposal's title, a bare "in favour" would read as the outcome.
             let label = if matches!(item.outcome, Outcome::Proposal { .. }) {
                 lang.pick("同意票数", "votes in favour").to_owned()
@@ -404,33 +401,57 @@ fn list_rows(result: &ShownResult<'_>, lang: Language) -> Vec<Row> {
     rows
 }
 
-/// Selects the options that determine an item's result, and names their outcome.
-fn choose_options<'r>(
-    item: &ShownItem<'r>,
+/// Lists a proposal's votes in favour, or all candidates or offers with the winners first. Each has
+/// its position on the ballot.
+fn rank_options<'r>(item: &ShownItem<'r>) -> Vec<(usize, (&'r str, Figure))> {
+    let (count, placed): (usize, Vec<usize>) = match item.outcome {
+        Outcome::Election { elected, alternates, .. } => {
+            let elected = elected.iter().map(|candidate| candidate.position);
+            (item.options.len(), elected.chain(alternates.iter().copied()).collect())
+        }
+        Outcome::Proposal { .. } => (1, Vec::new()),
+        Outcome::Choice { winner, offers, .. } => (offers, winner.into_iter().collect()),
+    };
+
+    let mut options: Vec<_> = item.options.iter().copied().enumerate().take(count).collect();
+    options.sort_by_key(|(option, (_, votes))| {
+        let place = placed.iter().position(|other| other == option);
+        (place.unwrap_or(placed.len()), Reverse(votes.size()))
+    });
+    options
+}
+
+/// Says what became of an option. If nobody won, the first row has the item's outcome instead.
+fn name_outcome(
+    outcome: Outcome<'_>,
+    option: usize,
+    is_first: bool,
     lang: Language,
-) -> (Vec<(&'r str, Figure)>, &'static str) {
-    let options = &item.options;
-    let find_leader =
-        |count: usize| options.iter().take(count).max_by_key(|(_, votes)| votes.size());
-    let (option, conclusion) = match item.outcome {
+) -> &'static str {
+    match outcome {
         // Without enough members there is no committee, so even a majority gives nobody a seat.
         Outcome::Election { verdict: CommitteeVerdict::TooFewElected, .. } => {
-            (find_leader(options.len()), lang.pick("未能产生", "no committee"))
+            lang.select(if is_first { ["未能产生", "no committee"] } else { NOT_ELECTED })
         }
-        Outcome::Election { elected: [], .. } => {
-            (find_leader(options.len()), lang.pick("无人当选", "nobody is elected"))
+        Outcome::Election { elected: [], .. } if is_first => {
+            lang.pick("无人当选", "nobody is elected")
         }
-        Outcome::Election { elected, .. } => {
-            let elected = elected.iter().filter_map(|candidate| options.get(candidate.position));
-            return (elected.copied().collect(), lang.pick("当选", "elected"));
+        Outcome::Election { elected, alternates, ties, .. } => {
+            if elected.iter().any(|candidate| candidate.position == option) {
+                lang.pick("当选", "elected")
+            } else if alternates.contains(&option) {
+                lang.pick("候补", "alternate")
+            } else if ties.iter().any(|tie| tie.candidates.contains(&option)) {
+                lang.pick("得票相同", "tied")
+            } else {
+                lang.select(NOT_ELECTED)
+            }
         }
-        Outcome::Proposal { verdict, .. } => (options.first(), name_verdict(verdict, lang)),
-        Outcome::Choice { verdict, winner, offers, .. } => {
-            let winner = winner.and_then(|winner| options.get(winner));
-            (winner.or_else(|| find_leader(offers)), name_verdict(verdict, lang))
+        Outcome::Proposal { verdict, .. } | Outcome::Choice { verdict, .. } if is_first => {
+            name_verdict(verdict, lang)
         }
-    };
-    (option.into_iter().copied().collect(), conclusion)
+        Outcome::Proposal { .. } | Outcome::Choice { .. } => "",
+    }
 }
 
 fn list_codes(report: &RecordReport, digest: Option<Digest>, lang: Language) -> Vec<Code> {

@@ -232,7 +232,8 @@ test.describe('a good record', () => {
     expect(names.filter((name) => shown.split(name).length !== 2)).toEqual([]);
     expect(await page.locator('.verdict').innerText()).toContain('业主委员会未能产生');
     expect((await page.locator('.candidates > li > span').allInnerTexts()).join()).toBe('未当选,未当选,未当选,都未过半,都未过半,都未过半,都未过半');
-    expect(await printReport(page, 'committee')).toContain('未能产生');
+    const printed = await printReport(page, 'committee');
+    for (const words of ['未能产生', ...names]) expect(printed).toContain(words);
     expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
     await context.close();
   });

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The printed report. Its font shrinks until the content fits on one A4 page. */
+/** The printed report. Its font shrinks if that makes the content fit on one A4 page. */
 import { CircleCheck, CircleHelp, CircleX } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
 import { moment } from '../../base/figures.ts';
@@ -76,6 +76,7 @@ const formatShare = (part: Votes['area'], whole: Votes['area'] | undefined): str
 
 /** The font sizes to try, in points. Anything smaller is hard to read, so the report then uses a second page. */
 const FONT_SIZES = [10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5];
+const MULTI_PAGE_FONT_SIZE = 9.5;
 const A4_HEIGHT_BY_WIDTH = 297 / 210;
 const paper = useTemplateRef<HTMLElement>('paper');
 
@@ -85,8 +86,9 @@ function fitToPage(): void {
 
   for (const size of FONT_SIZES) {
     element.style.fontSize = `${size}pt`;
-    if (element.offsetHeight <= element.offsetWidth * A4_HEIGHT_BY_WIDTH) break;
+    if (element.offsetHeight <= element.offsetWidth * A4_HEIGHT_BY_WIDTH) return;
   }
+  element.style.fontSize = `${MULTI_PAGE_FONT_SIZE}pt`;
 }
 
 // The demo adds its English subtitles just after mounting, and they need room on the page too.

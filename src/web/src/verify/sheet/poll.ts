@@ -104,7 +104,7 @@ function listPassed(report: RecordView): Row[] {
   return report.stage === 'counted' ? [...rows, toRow(bilingual('计票', 'Count'), counting, counted)] : rows;
 }
 
-/** Returns an agenda item's table rows, which show its votes in favour or its winners. */
+/** Returns an agenda item's table rows, which show its votes in favour or all its candidates or offers. */
 function listItemFigures(report: RecordView, item: ItemResult, index: number): Figure[] {
   const whole = toVotes(report, item.readings.byRule.tookPart);
   const label = (name: Bilingual): Bilingual =>
@@ -117,15 +117,21 @@ function listItemFigures(report: RecordView, item: ItemResult, index: number): F
 
   const all =
     item.type === 'choice'
-      ? listOffers(item).sort((one, other) => Number(other.votes.people - one.votes.people))
+      ? listOffers(item)
+          .slice(0, item.readings.byRule.approvals.length)
+          .sort(
+            (one, other) =>
+              Number(other.isElected) - Number(one.isElected) ||
+              Number(other.votes.people - one.votes.people) ||
+              Number(other.votes.area - one.votes.area),
+          )
       : rankCandidates(item);
-  const elected = all.filter(({ isElected }) => isElected);
-  // If there is no winner, show the leading candidate or option.
-  return (elected.length > 0 ? elected : all.slice(0, 1)).map(({ name, votes, isElected, standing }, rank) => ({
+  return all.map(({ name, votes, isElected, standing }, rank) => ({
     name: rank === 0 ? label(quote(shown(name))) : quote(`\u3000\u3000${shown(name)}`),
     part: toVotes(report, votes),
     whole,
-    verdict: isElected ? standing : verdict,
+    // If nobody won, the first row has the item's outcome.
+    verdict: rank === 0 && !isElected ? verdict : standing,
   }));
 }
 
@@ -151,16 +157,13 @@ function listNotes(report: RecordView): Bilingual[] {
   const special = (report.items ?? []).flatMap((item, index) =>
     item.type !== 'committee' && item.majority === 'special' ? [index + 1] : [],
   );
-  const majorities = joinSentences([
+  const majorities =
     special.length > 0
       ? bilingual(
           `各事项按参与表决的业主算：第 ${special.join('、')} 项须达到四分之三，其余须过半。`,
           `Percentages are based on turnout: item ${special.join(', ')} needs three quarters, and the rest need more than half.`,
         )
-      : bilingual('各事项按参与表决的业主算，须过半。', 'Percentages are based on turnout; more than half is needed.'),
-    report.items?.some(({ type }) => type !== 'matter') &&
-      bilingual('落选的候选人、选项未全部列出。', 'Losing candidates and options may be omitted.'),
-  ]);
+      : bilingual('各事项按参与表决的业主算，须过半。', 'Percentages are based on turnout; more than half is needed.');
 
   const assumed = report.remarks.rules?.assumed.length ?? 0;
   const assumptions = bilingual(

@@ -69,8 +69,8 @@ export const SHEET_TEXTS = {
   title: bilingual('核验报告', 'Verification report'),
   print: bilingual('打印核验报告', 'Print the report'),
   printNote: bilingual(
-    '一页 A4 纸，也可以存成 PDF。在微信里不能打印：请点右上角，选“在浏览器打开”。',
-    'One page of A4, or a PDF. WeChat cannot print: choose “Open in browser” from its menu.',
+    '用 A4 纸，也可以存成 PDF。在微信里不能打印：请点右上角，选“在浏览器打开”。',
+    'Print on A4, or save a PDF. WeChat cannot print: choose “Open in browser” from its menu.',
   ),
   checked: bilingual('核验了什么', 'What was checked'),
   kept: bilingual('核验人留存的回执等', 'Saved copies'),
