@@ -181,7 +181,7 @@ impl Page<'_> {
         if weighted {
             // An archive does not say whether its poll publishes exact areas.
             let restriction = self.lang.pick(
-                "按面积计的票数就是精确面积，可能推算出个别住户的选择。除非公开页已经公布，不得张贴或转发。",
+                "除非公开页已经公布，不得张贴或转发：按面积计的票数就是精确面积，可能推算出个别住户的选择。",
                 "Votes weighted by area are exact areas, which can reveal a household's choice. Do \
                  not post or share them unless the poll's public page does.",
             );

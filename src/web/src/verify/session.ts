@@ -32,7 +32,7 @@ const PAGE_SIZE = 200;
 /** An `election.json`. */
 const MAX_ELECTION = 16 << 20;
 /** A code copied from a notice, with or without its label. */
-const PRINTED_DIGEST = /^(?:.{2}校验码)?[0-9a-f]{32,64}$/i;
+const PRINTED_DIGEST = /^\W*[0-9a-f]{32,64}$/i;
 
 const LATER_UNCHECKED = said(
   '没能核对计票以后的公开记录。后来有没有异议成立、结果有没有更正，请看结果页。',
