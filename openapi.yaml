@@ -6130,6 +6130,8 @@ paths:
             - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+            - [`official_totals_missing`](/problems/official_totals_missing): This roll began with registrations, so it may lack flats. Enter the community's figures under Official totals on the roll first. Enter or correct them with `PUT …/roll/official-totals`.
+            - [`roll_incomplete`](/problems/roll_incomplete): The roll does not match the official totals. Import any missing flats with their areas. They need no names. Send rows without `name` to `POST …/roll/import-rows` and set `keep_others`, or correct the figures with `PUT …/roll/official-totals`.
             - [`namesakes_unanswered`](/problems/namesakes_unanswered): Some owners have the same name and may be one person counted twice. Check them under Namesakes on the roll first. List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, and then use the newest version of the roll.
             - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
             - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
@@ -8422,7 +8424,7 @@ paths:
       - nominations
       summary: List a poll's nominations.
       description: |-
-        A form that was sent without an SMS code appears here only after its first review. Until then,
+        A form that was sent without an SMS code appears here only after its first ID check. Until then,
         it is counted in `unchecked_forms` and listed by `GET …/nominations/forms`.
 
         The list contains no personal data unless names are requested. Only the preparatory group and
@@ -8558,7 +8560,7 @@ paths:
                     type: integer
                     format: int64
                     description: |-
-                      How many forms that were sent without a code are waiting for their first review. They are
+                      How many forms that were sent without a code are waiting for their first ID check. They are
                       not among the `items`, and the filters do not apply to them.
                   unchecked_forms_path:
                     type: string
@@ -8671,8 +8673,8 @@ paths:
       - nominations
       summary: List the forms whose senders have not been checked.
       description: |-
-        Open and review a form like a nomination. Its first review moves it to the list of nominations.
-        Access to the names is recorded in the audit log.
+        Open and review a form like a nomination. Its first review or ID check moves it to the list of
+        nominations. Access to the names is recorded in the audit log.
 
         **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
@@ -8904,6 +8906,7 @@ paths:
       summary: Record that a staff member checked the nominee's identity document.
       description: |-
         If the nominee was not verified by an SMS code, two staff members have to record this check.
+        They can do so before reviews begin. The first check turns an unchecked form into a nomination.
 
         **Roles:** `chair`, `member`.
 
@@ -14361,6 +14364,8 @@ paths:
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+            - [`official_totals_missing`](/problems/official_totals_missing): This roll began with registrations, so it may lack flats. Enter the community's figures under Official totals on the roll first. Enter or correct them with `PUT …/roll/official-totals`.
+            - [`roll_incomplete`](/problems/roll_incomplete): The roll does not match the official totals. Import any missing flats with their areas. They need no names. Send rows without `name` to `POST …/roll/import-rows` and set `keep_others`, or correct the figures with `PUT …/roll/official-totals`.
             - [`namesakes_unanswered`](/problems/namesakes_unanswered): Some owners have the same name and may be one person counted twice. Check them under Namesakes on the roll first. List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, and then use the newest version of the roll.
             - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
             - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
@@ -19095,7 +19100,7 @@ paths:
       description: |-
         Repeating the request changes nothing. A change works like a correction: it creates a version of
         the roll, and an announced poll accepts a new owner only after a second person's approval. The
-        first roll must be an import (`no_roll`).
+        roll must exist already (`no_roll`).
 
         A new value that an import would hold for review gives 422, with the import's code in `errors`.
         A missing ID number is accepted.
@@ -19600,7 +19605,7 @@ paths:
             - [`roll_file_other_workbook`](/problems/roll_file_other_workbook): This file format is not supported (.xlsb, .ods, XML or a complex web page). Open it in Excel or WPS and save it as .xlsx
             - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
             - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged. Open it and save it again
-            - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat, area and owner, as in the template
+            - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat and area, as in the template
             - [`roll_file_masked`](/problems/roll_file_masked): The names in this file are masked (王**), so it cannot be imported. Lists exported from Yepiao are only for reading. Import the original file with the full names, or correct single flats on the roll
           headers:
             Yepiao-Request:
@@ -21090,7 +21095,7 @@ paths:
             - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
             - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
             - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
-            - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
+            - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct or import the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
             - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its building, stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
             - [`phase_unclear`](/problems/phase_unclear): The file names a phase but the roll does not, and most flats with the same number have other owners. If it is another phase, import one file with all phases. If it is the same one, remove the phase from the file
           headers:
@@ -21220,6 +21225,91 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/roll/official-totals":
+    get:
+      tags:
+      - rolls
+      summary: Compare the roll with the community's official totals.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
+      operationId: rolls_show_official_totals
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The comparison
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RollCompleteness"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+    put:
+      tags:
+      - rolls
+      summary: Enter or correct the official number and area of the community's flats.
+      description: |-
+        A roll that began with a registration cannot be used for a poll or a consultation until it has
+        exactly this many units, and their area differs by less than 1 m². Import the missing flats
+        without names. The figures are logged, and published with the roll. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
+      operationId: rolls_save_official_totals
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OfficialTotals"
+        required: true
+      responses:
+        "200":
+          description: The comparison
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RollCompleteness"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
         "429":
@@ -29987,6 +30077,73 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - secret: []
+  "/api/v1/public/nominations/{number}/form":
+    put:
+      tags:
+      - nominations
+      summary: Correct the name, flat or phone number on a form that was sent without a code.
+      description: |-
+        This replaces the whole form, which keeps its number, secret and photo. A dismissed form waits
+        for review again. It is possible while nominations are open, until the sender's first ID check.
+      operationId: nominations_correct_form
+      parameters:
+      - name: number
+        in: path
+        description: The nomination's number.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The form's secret
+        required: true
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: The last version you read, in quotation marks
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewUncheckedForm"
+        required: true
+      responses:
+        "200":
+          description: Changed
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnNomination"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "428":
+          $ref: "#/components/responses/PreconditionRequired"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - secret: []
   "/api/v1/public/nominations/{number}/photo":
     post:
       tags:
@@ -29994,7 +30151,8 @@ paths:
       summary: Upload the nominee's photo.
       description: |-
         The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
-        The photo is reviewed with the form.
+        Like any change to the form, a new photo restarts the review, and a published list must then be
+        published again.
       operationId: nominations_photo
       parameters:
       - name: number
@@ -32267,7 +32425,7 @@ paths:
         identity document to two reviewers. The secret lets them read, change and withdraw the form like
         any other nomination.
 
-        Until its first review, staff find the form with `GET …/nominations/forms`.
+        Until its first ID check, staff find the form with `GET …/nominations/forms`.
       operationId: nominations_submit_form
       parameters:
       - name: poll
@@ -38608,7 +38766,6 @@ components:
       type: object
       description: A request to confirm a claim. It also says how the roll changes.
       required:
-      - base
       - becomes
       - answer
       properties:
@@ -38618,10 +38775,13 @@ components:
           maxLength: 500
           minLength: 1
         base:
-          type: string
+          type:
+          - string
+          - "null"
           description: |-
             The version of the roll on which the decision is based: the `base` that was shown with the
-            claim.
+            claim. Omit it if there is no roll yet. `new_unit` then starts one, which needs
+            `PUT …/roll/official-totals` before any vote.
           maxLength: 40
         becomes:
           type: string
@@ -46912,6 +47072,36 @@ components:
           description: |-
             The community's subdistrict office, followed by that office's district. Empty if the
             community has no office.
+    OfficialTotals:
+      type: object
+      description: |-
+        The size of the whole community according to an official document. Parking spaces are included
+        only if the roll counts them.
+      required:
+      - units
+      - area_centi_m2
+      - source
+      properties:
+        area_centi_m2:
+          type: integer
+          format: int64
+          description: Their total area, in 0.01 m².
+          example: 6398824
+          minimum: 1
+        source:
+          type: string
+          description: The document that the figures come from. It is public.
+          example: 2009 年房产测绘报告
+          maxLength: 100
+          minLength: 1
+        units:
+          type: integer
+          format: int64
+          description: The number of homes, shops and storage rooms.
+          example: 780
+          maximum: 1000000
+          minimum: 1
+      additionalProperties: false
     OfflinePage:
       type: object
       description: A page that can be saved as a local file and used offline.
@@ -47555,6 +47745,9 @@ components:
           description: Whether this is an online form whose sender has not yet shown ID to a reviewer.
         number:
           type: string
+        phone:
+          type: string
+          description: The phone number that the sender gave. Missing unless the form is unchecked.
         poll:
           type: string
           description: The poll's id.
@@ -48078,7 +48271,6 @@ components:
       - building
       - room
       - area_centi_m2
-      - name
       properties:
         area_basis:
           type:
@@ -48122,8 +48314,12 @@ components:
           - "null"
           description: The number of the ID document. A row without one needs review.
         name:
-          type: string
-          description: The owner's name.
+          type:
+          - string
+          - "null"
+          description: |-
+            The owner's name. Rows without one need a single decision for all of them: the answer
+            `owner_unknown` with `alike`. They never remove a name that the roll has.
         phone:
           type:
           - string
@@ -51680,6 +51876,29 @@ components:
               $ref: "#/components/schemas/RollFacet"
             description: The names of the unit's properties that changed.
       description: How a unit changed between two versions of the roll.
+    RollCompleteness:
+      type: object
+      description: How the newest roll compares with the official totals.
+      required:
+      - is_required
+      - is_complete
+      - parking_counts
+      properties:
+        gap:
+          $ref: "#/components/schemas/RollGap"
+          description: Present if the roll does not match `official`.
+        is_complete:
+          type: boolean
+          description: Whether there is a roll that polls and consultations may use.
+        is_required:
+          type: boolean
+          description: Whether the roll began with a registration, and so needs official totals.
+        official:
+          $ref: "#/components/schemas/OfficialTotals"
+          description: Missing until the figures are entered.
+        parking_counts:
+          type: boolean
+          description: Whether parking spaces belong in the totals.
     RollCorrections:
       allOf:
       - $ref: "#/components/schemas/Page_RollChange"
@@ -51750,6 +51969,17 @@ components:
       - developer
       - representative
       - guardian
+    RollGap:
+      type: object
+      description: What differs and what to do about it, in Chinese and English.
+      required:
+      - zh
+      - en
+      properties:
+        en:
+          type: string
+        zh:
+          type: string
     RollHanging:
       type: object
       description: The published roll (名册公示).
@@ -51766,6 +51996,9 @@ components:
           description: |-
             SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll
             object still has the digest of the list as it was first published.
+        official_totals:
+          $ref: "#/components/schemas/OfficialTotals"
+          description: What the whole community's roll had to match. Present if it began with registrations.
         parking_counts:
           type: boolean
           description: |-

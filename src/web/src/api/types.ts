@@ -2752,7 +2752,7 @@ export interface paths {
         };
         /**
          * List a poll's nominations.
-         * @description A form that was sent without an SMS code appears here only after its first review. Until then,
+         * @description A form that was sent without an SMS code appears here only after its first ID check. Until then,
          *     it is counted in `unchecked_forms` and listed by `GET …/nominations/forms`.
          *
          *     The list contains no personal data unless names are requested. Only the preparatory group and
@@ -2789,8 +2789,8 @@ export interface paths {
         };
         /**
          * List the forms whose senders have not been checked.
-         * @description Open and review a form like a nomination. Its first review moves it to the list of nominations.
-         *     Access to the names is recorded in the audit log.
+         * @description Open and review a form like a nomination. Its first review or ID check moves it to the list of
+         *     nominations. Access to the names is recorded in the audit log.
          *
          *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
@@ -2842,6 +2842,7 @@ export interface paths {
         /**
          * Record that a staff member checked the nominee's identity document.
          * @description If the nominee was not verified by an SMS code, two staff members have to record this check.
+         *     They can do so before reviews begin. The first check turns an unchecked form into a nomination.
          *
          *     **Roles:** `chair`, `member`.
          *
@@ -5800,7 +5801,7 @@ export interface paths {
          * Create or update a flat and its owners.
          * @description Repeating the request changes nothing. A change works like a correction: it creates a version of
          *     the roll, and an announced poll accepts a new owner only after a second person's approval. The
-         *     first roll must be an import (`no_roll`).
+         *     roll must exist already (`no_roll`).
          *
          *     A new value that an import would hold for review gives 422, with the import's code in `errors`.
          *     A missing ID number is accepted.
@@ -6360,6 +6361,38 @@ export interface paths {
          *     **Read-only tokens:** not accepted.
          */
         post: operations["rolls_list_namesakes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/roll/official-totals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Compare the roll with the community's official totals.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
+        get: operations["rolls_show_official_totals"];
+        /**
+         * Enter or correct the official number and area of the community's flats.
+         * @description A roll that began with a registration cannot be used for a poll or a consultation until it has
+         *     exactly this many units, and their area differs by less than 1 m². Import the missing flats
+         *     without names. The figures are logged, and published with the roll. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        put: operations["rolls_save_official_totals"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -9450,6 +9483,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/nominations/{number}/form": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Correct the name, flat or phone number on a form that was sent without a code.
+         * @description This replaces the whole form, which keeps its number, secret and photo. A dismissed form waits
+         *     for review again. It is possible while nominations are open, until the sender's first ID check.
+         */
+        put: operations["nominations_correct_form"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/nominations/{number}/photo": {
         parameters: {
             query?: never;
@@ -9462,7 +9516,8 @@ export interface paths {
         /**
          * Upload the nominee's photo.
          * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
-         *     The photo is reviewed with the form.
+         *     Like any change to the form, a new photo restarts the review, and a published list must then be
+         *     published again.
          */
         post: operations["nominations_photo"];
         delete?: never;
@@ -10145,7 +10200,7 @@ export interface paths {
          *     identity document to two reviewers. The secret lets them read, change and withdraw the form like
          *     any other nomination.
          *
-         *     Until its first review, staff find the form with `GET …/nominations/forms`.
+         *     Until its first ID check, staff find the form with `GET …/nominations/forms`.
          */
         post: operations["nominations_submit_form"];
         delete?: never;
@@ -12808,9 +12863,10 @@ export interface components {
             answer: string;
             /**
              * @description The version of the roll on which the decision is based: the `base` that was shown with the
-             *     claim.
+             *     claim. Omit it if there is no roll yet. `new_unit` then starts one, which needs
+             *     `PUT …/roll/official-totals` before any vote.
              */
-            base: string;
+            base?: string | null;
             /**
              * @description How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
              *     `replaces` replaces one or all right holders, and `new_unit` adds a unit. `identifies`
@@ -17214,6 +17270,29 @@ export interface components {
              */
             offices: components["schemas"]["SupervisingOffice"][];
         };
+        /**
+         * @description The size of the whole community according to an official document. Parking spaces are included
+         *     only if the roll counts them.
+         */
+        OfficialTotals: {
+            /**
+             * Format: int64
+             * @description Their total area, in 0.01 m².
+             * @example 6398824
+             */
+            area_centi_m2: number;
+            /**
+             * @description The document that the figures come from. It is public.
+             * @example 2009 年房产测绘报告
+             */
+            source: string;
+            /**
+             * Format: int64
+             * @description The number of homes, shops and storage rooms.
+             * @example 780
+             */
+            units: number;
+        };
         /** @description A page that can be saved as a local file and used offline. */
         OfflinePage: {
             /** @description The file's name, which is also its path in the service. */
@@ -17536,6 +17615,8 @@ export interface components {
             /** @description Whether this is an online form whose sender has not yet shown ID to a reviewer. */
             is_unchecked_form: boolean;
             number: string;
+            /** @description The phone number that the sender gave. Missing unless the form is unchecked. */
+            phone?: string;
             /** @description The poll's id. */
             poll: string;
             /** @description Reasons for a rejection. */
@@ -17849,8 +17930,11 @@ export interface components {
             id_kind?: string | null;
             /** @description The number of the ID document. A row without one needs review. */
             id_number?: string | null;
-            /** @description The owner's name. */
-            name: string;
+            /**
+             * @description The owner's name. Rows without one need a single decision for all of them: the answer
+             *     `owner_unknown` with `alike`. They never remove a name that the roll has.
+             */
+            name?: string | null;
             /**
              * @description The owner's mobile number.
              *     Seven or eight digits are kept as a landline, which receives no SMS. Unreadable numbers are
@@ -19863,6 +19947,19 @@ export interface components {
             /** @description The names of the unit's properties that changed. */
             facets: components["schemas"]["RollFacet"][];
         };
+        /** @description How the newest roll compares with the official totals. */
+        RollCompleteness: {
+            /** @description Present if the roll does not match `official`. */
+            gap?: components["schemas"]["RollGap"];
+            /** @description Whether there is a roll that polls and consultations may use. */
+            is_complete: boolean;
+            /** @description Whether the roll began with a registration, and so needs official totals. */
+            is_required: boolean;
+            /** @description Missing until the figures are entered. */
+            official?: components["schemas"]["OfficialTotals"];
+            /** @description Whether parking spaces belong in the totals. */
+            parking_counts: boolean;
+        };
         /** @description The corrections of a published roll. */
         RollCorrections: components["schemas"]["Page_RollChange"] & {
             /** @description The total people and area after the corrections. Missing if there are no corrections. */
@@ -19899,6 +19996,11 @@ export interface components {
         };
         /** @enum {string} */
         RollFacet: "use" | "area" | "area_basis" | "certificate" | "holders" | "share" | "developer" | "representative" | "guardian";
+        /** @description What differs and what to do about it, in Chinese and English. */
+        RollGap: {
+            en: string;
+            zh: string;
+        };
         /** @description The published roll (名册公示). */
         RollHanging: {
             /**
@@ -19906,6 +20008,8 @@ export interface components {
              *     object still has the digest of the list as it was first published.
              */
             masked_digest: string;
+            /** @description What the whole community's roll had to match. Present if it began with registrations. */
+            official_totals?: components["schemas"]["OfficialTotals"];
             /**
              * @description Whether the area of parking spaces is counted. Totals are given both with and without them.
              *     Areas are in 0.01 m².
@@ -26551,6 +26655,8 @@ export interface operations {
              *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
              *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
              *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+             *     - [`official_totals_missing`](/problems/official_totals_missing): This roll began with registrations, so it may lack flats. Enter the community's figures under Official totals on the roll first. Enter or correct them with `PUT …/roll/official-totals`.
+             *     - [`roll_incomplete`](/problems/roll_incomplete): The roll does not match the official totals. Import any missing flats with their areas. They need no names. Send rows without `name` to `POST …/roll/import-rows` and set `keep_others`, or correct the figures with `PUT …/roll/official-totals`.
              *     - [`namesakes_unanswered`](/problems/namesakes_unanswered): Some owners have the same name and may be one person counted twice. Check them under Namesakes on the roll first. List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, and then use the newest version of the roll.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
              *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
@@ -28143,7 +28249,7 @@ export interface operations {
                         next?: string;
                         /**
                          * Format: int64
-                         * @description How many forms that were sent without a code are waiting for their first review. They are
+                         * @description How many forms that were sent without a code are waiting for their first ID check. They are
                          *     not among the `items`, and the filters do not apply to them.
                          */
                         unchecked_forms: number;
@@ -32357,6 +32463,8 @@ export interface operations {
              *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+             *     - [`official_totals_missing`](/problems/official_totals_missing): This roll began with registrations, so it may lack flats. Enter the community's figures under Official totals on the roll first. Enter or correct them with `PUT …/roll/official-totals`.
+             *     - [`roll_incomplete`](/problems/roll_incomplete): The roll does not match the official totals. Import any missing flats with their areas. They need no names. Send rows without `name` to `POST …/roll/import-rows` and set `keep_others`, or correct the figures with `PUT …/roll/official-totals`.
              *     - [`namesakes_unanswered`](/problems/namesakes_unanswered): Some owners have the same name and may be one person counted twice. Check them under Namesakes on the roll first. List them with `POST …/roll/namesakes/look`, answer with `POST …/roll/namesakes/answers`, and then use the newest version of the roll.
              *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
              *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
@@ -36081,7 +36189,7 @@ export interface operations {
              *     - [`roll_file_other_workbook`](/problems/roll_file_other_workbook): This file format is not supported (.xlsb, .ods, XML or a complex web page). Open it in Excel or WPS and save it as .xlsx
              *     - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
              *     - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged. Open it and save it again
-             *     - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat, area and owner, as in the template
+             *     - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat and area, as in the template
              *     - [`roll_file_masked`](/problems/roll_file_masked): The names in this file are masked (王**), so it cannot be imported. Lists exported from Yepiao are only for reading. Import the original file with the full names, or correct single flats on the roll
              */
             422: {
@@ -37049,7 +37157,7 @@ export interface operations {
              *     - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
              *     - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
              *     - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
-             *     - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
+             *     - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct or import the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
              *     - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its building, stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
              *     - [`phase_unclear`](/problems/phase_unclear): The file names a phase but the roll does not, and most flats with the same number have other owners. If it is another phase, import one file with all phases. If it is the same one, remove the phase from the file
              */
@@ -37139,6 +37247,70 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    rolls_show_official_totals: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The comparison */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RollCompleteness"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    rolls_save_official_totals: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfficialTotals"];
+            };
+        };
+        responses: {
+            /** @description The comparison */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RollCompleteness"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -43190,6 +43362,49 @@ export interface operations {
             };
             401: components["responses"]["Unauthorized"];
             404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    nominations_correct_form: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The form's secret */
+                "Yepiao-Secret": string;
+                /** @description The last version you read, in quotation marks */
+                "If-Match": string;
+            };
+            path: {
+                /** @description The nomination's number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewUncheckedForm"];
+            };
+        };
+        responses: {
+            /** @description Changed */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnNomination"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
