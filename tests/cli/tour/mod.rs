@@ -110,7 +110,8 @@ fn a_visitor_who_skips_registering_and_sends_forms_without_a_code_is_elected() {
 
 #[test]
 fn the_tour_goes_on_if_a_visitor_registers_a_room_without_its_building() {
-    let tour = begin_with(MESSY_ROLL);
+    let roll = SMALLEST_ROLL.replace("Flat,", "Building,Flat,").replace('\n', "\n1,");
+    let tour = begin_with(format!("{roll}402,Omar Haddad,70\n2,101,Ivy Chen,88\n").as_bytes());
     let visitor = tour.visitor();
     tour.register(&json!({ "unit": { "room": "101" }, "name": "Hana Sato" }));
 
