@@ -96,7 +96,10 @@ async fn receive_body(
             match service
                 .uploads()
                 .json_body_slots
-                .acquire(middleware::client_address(&request, service.proxy_count()))
+                .acquire(
+                    middleware::client_address(&request, service.proxy_count()),
+                    announced_length(&request),
+                )
                 .await
             {
                 Ok(permit) => Some(permit),
@@ -120,13 +123,15 @@ async fn receive_body(
     })
 }
 
+pub(crate) fn announced_length(request: &HttpRequest) -> Option<usize> {
+    request.headers().get("content-length")?.to_str().ok()?.parse().ok()
+}
+
 /// Whether the body may be large and the caller has no valid token. Such bodies need a permit, so
 /// they cannot exhaust memory.
 fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
     let header = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
-    let is_small_body = header("content-length")
-        .and_then(|length| length.parse::<usize>().ok())
-        .is_some_and(|length| length <= DEFAULT_MAX_BYTES);
+    let is_small_body = announced_length(request).is_some_and(|length| length <= DEFAULT_MAX_BYTES);
     let is_valid_token = |token| {
         let tokens = service.tokens();
         let now = service.now();

@@ -19,10 +19,14 @@ use crate::state::limits::client_network;
 /// How long a request waits for an upload slot. Its body is not read while it waits.
 const SLOT_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// The web app shrinks photos to less than this. Larger bodies can fill only a third of the slots.
+const MAX_SMALL_BYTES: usize = 2 << 20;
+
 /// Upload slots for one kind of sender.
 #[derive(Debug)]
 pub struct UploadSlots {
     shared_slots: Arc<Semaphore>,
+    large_slots: Arc<Semaphore>,
     max_per_address: usize,
     slots_by_address: Mutex<HashMap<Option<IpAddr>, Weak<Semaphore>>>,
 }
@@ -30,27 +34,37 @@ pub struct UploadSlots {
 /// An upload slot, held until dropped.
 #[derive(Debug)]
 pub struct UploadSlot {
-    _permits: [OwnedSemaphorePermit; 2],
+    _permits: Vec<OwnedSemaphorePermit>,
 }
 
 impl UploadSlots {
     fn new(total: usize, max_per_address: usize) -> Self {
         Self {
             shared_slots: Arc::new(Semaphore::new(total)),
+            large_slots: Arc::new(Semaphore::new(total.div_ceil(3))),
             max_per_address,
             slots_by_address: Mutex::default(),
         }
     }
 
     /// Waits for a per-address slot and then for a shared slot, so that one address cannot fill the
-    /// shared queue.
-    pub(crate) async fn acquire(&self, address: Option<IpAddr>) -> Result<UploadSlot, Code> {
+    /// shared queue. A body that does not announce its `length` counts as large.
+    pub(crate) async fn acquire(
+        &self,
+        address: Option<IpAddr>,
+        length: Option<usize>,
+    ) -> Result<UploadSlot, Code> {
         let address_slots = self.semaphore_for(address.map(client_network));
+        let is_large = length.is_none_or(|length| length > MAX_SMALL_BYTES);
+        let queues =
+            [Some(&address_slots), is_large.then_some(&self.large_slots), Some(&self.shared_slots)];
+
         let acquire_permits = async {
-            Some([
-                address_slots.acquire_owned().await.ok()?,
-                self.shared_slots.clone().acquire_owned().await.ok()?,
-            ])
+            let mut permits = Vec::new();
+            for queue in queues.into_iter().flatten() {
+                permits.push(queue.clone().acquire_owned().await.ok()?);
+            }
+            Some(permits)
         };
 
         timeout(SLOT_TIMEOUT, acquire_permits)
@@ -178,13 +192,31 @@ mod tests {
             let address_a = "203.0.113.1".parse().ok();
             let address_b = "203.0.113.2".parse().ok();
 
-            let bytes =
-                slots.acquire(address_a).await.unwrap().attach_to(Bytes::from_static(b"file"));
-            let mut second = pin!(slots.acquire(address_a));
+            let bytes = slots
+                .acquire(address_a, Some(4))
+                .await
+                .unwrap()
+                .attach_to(Bytes::from_static(b"file"));
+            let mut second = pin!(slots.acquire(address_a, Some(4)));
             assert!(second.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
 
-            let _other = slots.acquire(address_b).await.unwrap();
+            let _other = slots.acquire(address_b, Some(4)).await.unwrap();
             drop(bytes);
+            assert!(second.await.is_ok());
+        });
+    }
+
+    #[test]
+    fn large_bodies_leave_slots_for_small_ones() {
+        actix_web::rt::System::new().block_on(async {
+            let slots = UploadSlots::new(3, 3);
+
+            let first = slots.acquire(None, Some(MAX_SMALL_BYTES + 1)).await.unwrap();
+            let mut second = pin!(slots.acquire(None, None));
+            assert!(second.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
+
+            let _small = slots.acquire(None, Some(MAX_SMALL_BYTES)).await.unwrap();
+            drop(first);
             assert!(second.await.is_ok());
         });
     }

@@ -12,6 +12,7 @@ use yepiao_flows::base::files::{self, Kind, MAX_UPLOAD_BYTES, SanitisedFile};
 use yepiao_flows::{Context, Refusal};
 
 use crate::Result;
+use crate::http::body::announced_length;
 use crate::http::call::Call;
 use crate::http::problem::{Code, Problem};
 use crate::render::pdf;
@@ -43,7 +44,8 @@ impl Call {
     }
 
     async fn wait_for_slot(&self, slots: &UploadSlots) -> Result<UploadSlot, Problem> {
-        slots.acquire(self.client_ip()).await.map_err(|code| self.problem(code.into()))
+        let slot = slots.acquire(self.client_ip(), announced_length(&self.request)).await;
+        slot.map_err(|code| self.problem(code.into()))
     }
 
     /// Reads a body of at most `max_bytes` bytes. `advice` is added to the error message if the
@@ -55,8 +57,8 @@ impl Call {
         advice: Text<&str>,
     ) -> Result<Bytes, Problem> {
         // A growing buffer would leave copies behind, which the allocator keeps for a while.
-        let length = self.header("content-length").and_then(|text| text.parse().ok());
-        let mut bytes = Vec::with_capacity(max_bytes.min(length.unwrap_or(0)));
+        let length = announced_length(&self.request).unwrap_or(0);
+        let mut bytes = Vec::with_capacity(max_bytes.min(length));
 
         match read_chunks(payload, max_bytes, |chunk| bytes.extend_from_slice(chunk)).await {
             Ok(()) => Ok(bytes.into()),
