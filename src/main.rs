@@ -16,6 +16,30 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 const COMMIT: &str =
     git_version::git_version!(args = ["--always", "--abbrev=8", "--exclude=*"], fallback = "");
 
+/// mimalloc keeps freed memory for a second, which under load adds 250 MiB to the service. Without
+/// `unsafe`, only the environment at startup can change that, so the process replaces itself.
+#[cfg(unix)]
+fn restart_with_immediate_purge() {
+    use std::os::unix::process::CommandExt as _;
+
+    const PURGE_DELAY: &str = "MIMALLOC_PURGE_DELAY";
+
+    let mut arguments = std::env::args_os();
+    if std::env::var_os(PURGE_DELAY).is_none()
+        && let Ok(program) = std::env::current_exe()
+        && let Some(name) = arguments.next()
+    {
+        let mut command = std::process::Command::new(program);
+        // This returns only if it fails, and the service then just uses more memory.
+        let _ = command.arg0(name).args(arguments).env(PURGE_DELAY, "0").exec();
+    }
+}
+
 fn main() -> std::process::ExitCode {
+    #[cfg(unix)]
+    if std::env::args_os().any(|argument| argument == "serve") {
+        restart_with_immediate_purge();
+    }
+
     yepiao::cli::main_with_commit(std::env::args_os(), COMMIT)
 }

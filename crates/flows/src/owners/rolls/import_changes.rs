@@ -135,9 +135,10 @@ pub fn compare(
     };
     let Some(base) = latest(ctx, access.community())? else { return Ok(Arc::new(result)) };
 
+    // The prediction needs the most memory, so it runs before the changes are held.
+    result.effects = predict_import(ctx, &base, preview, *counting, false)?;
     let Comparison { units_before, changes, kept_units } =
         compare_with(ctx, &base, preview, *counting)?;
-    result.effects = predict_import(ctx, &base, preview, *counting, false)?;
     if changes.iter().any(|change| change.after.is_none()) {
         result.effects_keeping_others = predict_import(ctx, &base, preview, *counting, true)?;
     }
