@@ -103,7 +103,9 @@ fn classify_break(before: &str, after: &str) -> Break {
         return Break::Joins;
     }
 
-    if [before, after].into_iter().any(owner::is_not_a_name) {
+    // 小明 alone is a nickname, but not after 欧阳.
+    let is_given_name = surname::is_double(before) && owner::is_nickname(after);
+    if !is_given_name && [before, after].into_iter().any(owner::is_not_a_name) {
         return Break::Separates;
     }
     if is_organisation(after) || is_latin_company(after) {

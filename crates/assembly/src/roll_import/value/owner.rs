@@ -408,8 +408,7 @@ pub(super) fn is_not_a_name(text: &str) -> bool {
                 || "故亡卖售租迁".contains(text)
                 || !text.contains(char::is_alphabetic)
         }
-        // 小明 may be the second line of 欧阳小明.
-        _ => is_word(text) || (is_placeholder(text) && !is_nickname(text)),
+        _ => is_word(text) || is_placeholder(text),
     }
 }
 
@@ -460,9 +459,10 @@ fn is_garbled(bare: &str) -> bool {
 
     // In UTF-8, a Chinese character is one of the bytes for ä to é, and two more above 127.
     let characters: Vec<char> = bare.chars().collect();
-    let is_latin_reading = characters
-        .windows(3)
-        .any(|bytes| matches!(bytes, ['ä'..='é', '\u{80}'..='\u{2122}', '\u{80}'..='\u{2122}']));
+    let is_character =
+        |bytes: &[char]| matches!(bytes, ['ä'..='é', '\u{80}'..='\u{2122}', '\u{80}'..='\u{2122}']);
+    let is_latin_reading = characters.first().is_some_and(|first| ('ä'..='é').contains(first))
+        && characters.windows(3).any(is_character);
 
     let (bytes, ..) = encoding_rs::GBK.encode(bare);
     let original = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
@@ -475,7 +475,7 @@ fn is_garbled(bare: &str) -> bool {
         || is_gbk_reading
 }
 
-fn is_nickname(bare: &str) -> bool {
+pub(super) fn is_nickname(bare: &str) -> bool {
     bare.strip_prefix(['老', '小']).is_some_and(|rest| rest.chars().count() == 1)
 }
 
@@ -624,6 +624,7 @@ mod tests {
     #[test]
     fn a_wrapped_given_name_is_not_a_nickname() {
         assert_eq!(name_breaks::unwrap_lines("欧阳\n小明"), "欧阳小明");
+        assert_eq!(owners("老王\n老李"), Owners::Placeholder { developer: false });
     }
 
     #[test]
@@ -657,7 +658,7 @@ mod tests {
         for text in ["[object Object]", "System.Object[]", "未录入", "新业主"] {
             assert_eq!(owners(text), Owners::Placeholder { developer: false }, "{text}");
         }
-        for name in ["Zoë Créée", "Päivi Jäälä", "鄢璐璐", "阚鑫"] {
+        for name in ["Zoë Créée", "José Íñiguez", "Päivi Jäälä", "鄢璐璐", "阚鑫"] {
             assert_eq!(owners(name), named(&[name]), "{name}");
         }
     }
