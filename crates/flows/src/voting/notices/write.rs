@@ -180,8 +180,11 @@ fn set_nomination_dates(text: &mut notice::Notice, window: Window) {
 }
 
 fn describe_period(window: Window) -> String {
-    let [from, until] = [window.from, window.until].map(notice::draft::spoken);
-    format!("{from} 至 {until} 24:00")
+    format!("{} 至 {}", notice::draft::spoken(window.from), describe_deadline(window))
+}
+
+fn describe_deadline(window: Window) -> String {
+    format!("{} 24:00", notice::draft::spoken(window.until))
 }
 
 /// Adds each proposal's cost to the meeting notice, and lists the cost share table as an
@@ -237,12 +240,14 @@ pub fn update(
     }
 
     // Owners read the text, so it must follow the dates that the service enforces.
-    let periods = notice.text.window.map(describe_period).zip(change.window.map(describe_period));
+    let windows = notice.text.window.zip(change.window);
     notice.text.window = change.window;
     notice.text.parts = change.parts;
     for part in &mut notice.text.parts {
-        if let Some((before, after)) = &periods {
-            part.text = part.text.replace(before, after);
+        if let Some((before, after)) = windows {
+            for describe in [describe_period, describe_deadline] {
+                part.text = part.text.replace(&describe(before), &describe(after));
+            }
         }
         part.text = if part.part.is_one_line() {
             clean_line(&part.text)
