@@ -56,14 +56,15 @@ impl UploadSlots {
     ) -> Result<UploadSlot, Code> {
         let address_slots = self.semaphore_for(address.map(client_network));
         let is_large = length.is_none_or(|length| length > MAX_SMALL_BYTES);
-        let queues =
-            [Some(&address_slots), is_large.then_some(&self.large_slots), Some(&self.shared_slots)];
 
         let acquire_permits = async {
-            let mut permits = Vec::new();
-            for queue in queues.into_iter().flatten() {
-                permits.push(queue.clone().acquire_owned().await.ok()?);
+            // Otherwise one address could take all the large slots.
+            let weight = if is_large { 2 } else { 1 };
+            let mut permits = vec![address_slots.acquire_many_owned(weight).await.ok()?];
+            if is_large {
+                permits.push(self.large_slots.clone().acquire_owned().await.ok()?);
             }
+            permits.push(self.shared_slots.clone().acquire_owned().await.ok()?);
             Some(permits)
         };
 
@@ -207,9 +208,23 @@ mod tests {
     }
 
     #[test]
+    fn one_address_cannot_take_all_large_slots() {
+        actix_web::rt::System::new().block_on(async {
+            let slots = Uploads::default().staff_slots;
+
+            let _first = slots.acquire(None, None).await.unwrap();
+            let _second = slots.acquire(None, None).await.unwrap();
+            let mut third = pin!(slots.acquire(None, None));
+            assert!(third.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
+
+            assert!(slots.acquire("203.0.113.1".parse().ok(), None).await.is_ok());
+        });
+    }
+
+    #[test]
     fn large_bodies_leave_slots_for_small_ones() {
         actix_web::rt::System::new().block_on(async {
-            let slots = UploadSlots::new(3, 3);
+            let slots = UploadSlots::new(3, 6);
 
             let first = slots.acquire(None, Some(MAX_SMALL_BYTES + 1)).await.unwrap();
             let mut second = pin!(slots.acquire(None, None));
