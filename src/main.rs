@@ -19,7 +19,7 @@ const COMMIT: &str =
 /// mimalloc keeps freed memory for a second, which under load adds 250 MiB to the service. Without
 /// `unsafe`, only the environment at startup can change that, so the process replaces itself.
 #[cfg(unix)]
-fn restart_with_immediate_purge() {
+fn restart_with_immediate_purge() -> Result<(), String> {
     use std::os::unix::process::CommandExt as _;
 
     const PURGE_DELAY: &str = "MIMALLOC_PURGE_DELAY";
@@ -30,15 +30,20 @@ fn restart_with_immediate_purge() {
         && let Some(name) = arguments.next()
     {
         let mut command = std::process::Command::new(program);
-        // This returns only if it fails, and the service then just uses more memory.
-        let _ = command.arg0(name).args(arguments).env(PURGE_DELAY, "0").exec();
+        // A failed call has already reset the signal handlers, so the service cannot go on.
+        let error = command.arg0(name).args(arguments).env(PURGE_DELAY, "0").exec();
+        return Err(format!("cannot restart: {error}. Set {PURGE_DELAY}=0 to start directly."));
     }
+    Ok(())
 }
 
 fn main() -> std::process::ExitCode {
     #[cfg(unix)]
-    if std::env::args_os().any(|argument| argument == "serve") {
-        restart_with_immediate_purge();
+    if std::env::args_os().any(|argument| argument == "serve")
+        && let Err(message) = restart_with_immediate_purge()
+    {
+        eprintln!("{message}");
+        return std::process::ExitCode::FAILURE;
     }
 
     yepiao::cli::main_with_commit(std::env::args_os(), COMMIT)
