@@ -102,9 +102,7 @@ pub fn split_room(room: &str) -> (&str, &str) {
 pub fn to_usual_building(building: &str) -> &str {
     match building {
         "-" => "",
-        "地下车库" | "地下车位" | "地下停车场" | "车库" | "车位" | "停车场" => {
-            "地库"
-        }
+        "地下车库" | "地下车位" | "地下停车场" => "地库",
         other => other,
     }
 }

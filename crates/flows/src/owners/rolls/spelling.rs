@@ -92,8 +92,8 @@ pub(crate) fn check_new_flat(
 ) -> Result<()> {
     if is_implausible_address(flat) {
         let messages = [
-            "这不像房屋的地址。请核对楼栋、单元和房号，没有的部分不要写成 null",
-            "This does not look like a flat's address. Check the building, stairwell and room, and do not write null for a missing part",
+            "这不像房屋的地址。没有的楼栋或单元不要写成 null。房号确实是这样的，请用导入添加，核对时照原样填写",
+            "This does not look like a flat's address. Do not write null for a missing part. If the room is right, add the flat with an import, and type the room during its review",
         ];
         return Err(fields::invalid_field("room", "unit_missing", messages));
     }
