@@ -16,6 +16,7 @@ import {
   waitForStep,
 } from './forms.ts';
 import { proveOwner } from './identity.ts';
+import type { Json } from './program.ts';
 import { axeViolations, open, shoot, tooSmall } from './site.ts';
 import { HELPER, OWNERS, Stage } from './stage.ts';
 import type * as Suggestions from './suggestions.ts';
@@ -97,7 +98,7 @@ async function signInToStand(phone: Page, stage: Stage): Promise<void> {
 }
 
 /** Performs a staff action on a form or nomination. */
-async function actOnForm(stage: Stage, member: 0 | 1, id: string, action: string, body: object): Promise<void> {
+async function actOnForm(stage: Stage, member: 0 | 1, id: string, action: string, body: Json): Promise<void> {
   const path = `${stage.path}/nominations/${id}`;
   await stage.members[member]!.change('POST', `${path}/${action}`, body, `${path}/look`, 'POST');
 }
