@@ -42,7 +42,7 @@ const expected = (name: string): Tree => JSON.parse(new TextDecoder().decode(fil
 
 /** What either program says of JSON that is none, not of its shape, or not canonical. */
 const ABOUT_JSON =
-  /at line \d+ column (?:\d+|…)$|trailing characters$|not canonical from byte|(?:^|: )not (?:JSON|UTF-8)$|: not (?:a |an |two |true |one of |\[|in its )/;
+  /at line \d+ column (?:\d+|…)$|trailing characters$|\.reason: \[\d+\]: |not canonical from byte|(?:^|: )not (?:JSON|UTF-8)$|: not (?:a |an |two |true |one of |\[|in its )/;
 /** Of a group that is not supported the other program cites the name. */
 const ABOUT_GROUP = /^election: group: .*only .?Ed25519/;
 /** Where the lines of `cast.jsonl` go wrong, the other program counts by chunks. */

@@ -5,7 +5,7 @@
 import type { Reader } from '../../crypto/json.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { oneOf, wholeNumber, type DigestText } from '../json.ts';
-import { nth } from '../said.ts';
+import { at as locate, nth } from '../said.ts';
 import type { Setup, Work } from './audit.ts';
 import { STRIKES } from './files.ts';
 import { inLine, readLines } from './lines.ts';
@@ -67,17 +67,25 @@ export function checkStrikes(
     const item = announced.items[strike.item];
     const label = item?.type === 'committee' ? labelsOf(item)[strike.candidate] : undefined;
     const index = history.notices.get(strike.digest);
+    const inField = (field: string, what: Bilingual): Bilingual =>
+      locate(`第 ${nth(at)} 行`, `line ${nth(at)}.${field}`, what);
     const fault =
       strike.uuid !== opening.uuid
-        ? bilingual('是另一次表决的', 'another poll')
+        ? inField('uuid', bilingual('是另一次表决的', 'another poll'))
         : label !== strike.name
-          ? bilingual('公告的候选人里，这个位置不是这个人', 'does not match the candidate announced at this position')
+          ? inField(
+              'name',
+              bilingual(
+                '公告的候选人里，这个位置不是这个人',
+                'does not match the candidate announced at this position',
+              ),
+            )
           : strikes.slice(0, at).some((other) => other.item === strike.item && other.candidate === strike.candidate)
-            ? bilingual('前面已经写过', 'already struck off')
+            ? inField('candidate', bilingual('前面已经写过', 'already struck off'))
             : index === undefined || index >= until
-              ? bilingual('公开记录里没有，或在计票单以后', 'not logged before the paper tally sheet')
+              ? inLine(nth(at), bilingual('公开记录里没有，或在计票单以后', 'not logged before the paper tally sheet'))
               : undefined;
-    if (fault) work.fail('log', STRIKES, inLine(nth(at), fault));
+    if (fault) work.fail('log', STRIKES, fault);
   });
 
   return strikes;

@@ -1,6 +1,6 @@
 /** The first step of a form that needs no SMS code: who is sending it. */
 import type { Address } from '../../base/identity/identity.ts';
-import type { Bilingual } from '../../i18n/text.ts';
+import { chineseOnly, type Bilingual } from '../../i18n/text.ts';
 import type { Step } from './steps.ts';
 import { STEP_TEXTS } from './words.ts';
 
@@ -11,8 +11,11 @@ export interface Sender {
 }
 
 /** The common ways to write two addresses. The server knows more of them. */
-const TWO_FLATS =
-  /\d(?:-|栋|幢|号楼|单元)[1-9]\d{2,3}室?[\s、,;(和与及原]+[1-9]\d?(?:-|栋|幢|号楼)(?:\d\d?(?:-|单元))?\d{3}/;
+const TWO_FLATS = new RegExp(
+  chineseOnly(
+    '\\d(?:-|栋|幢|号楼|单元)[1-9]\\d{2,3}室?[\\s、,;(和与及原]+[1-9]\\d?(?:-|栋|幢|号楼)(?:\\d\\d?(?:-|单元))?\\d{3}',
+  ),
+);
 
 const DIALLED_AT_HOME = /^(?:(?:86)?1\d{10}|\d{7,8}|0\d{9,11}|85[23]0*\d{8}|8860*\d{9})$/;
 const DIALLED_ABROAD = /^(?:\+|00)\d{8,15}$/;
