@@ -29,6 +29,8 @@ export default defineConfig({
   plugins: [vue({ features: { optionsAPI: false } }), assembly()],
   test: {
     pool: 'threads',
+    // Node.js's own sessionStorage would carry data between the files that share a worker. Tests stub it instead.
+    execArgv: ['--no-experimental-webstorage'],
     // These limits only end a test that hangs. A busy machine takes long over proofs.
     testTimeout: 300_000,
     hookTimeout: 300_000,

@@ -1,8 +1,7 @@
 // `npm run texts -- FILE.csv` writes the pages' Chinese and English texts side by side, for review in a spreadsheet.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { runnerImport } from 'vite';
+import { findTextPairs, toCsv } from './text-pairs.ts';
 
 const [, , output] = process.argv;
 if (!output?.endsWith('.csv')) {
@@ -10,17 +9,14 @@ if (!output?.endsWith('.csv')) {
   process.exit(2);
 }
 
-/** @type {{ module: typeof import('./text-pairs.ts') }} Node.js 20 cannot import TypeScript by itself. */
-const { module: texts } = await runnerImport(fileURLToPath(new URL('text-pairs.ts', import.meta.url)));
-
-const sources = fileURLToPath(new URL('../src', import.meta.url));
+const sources = join(import.meta.dirname, '../src');
 const pairs = readdirSync(sources, { recursive: true, encoding: 'utf8' })
   .map((name) => name.replaceAll(sep, '/'))
   .filter((file) => /\.(ts|js|vue)$/.test(file) && file !== 'api/types.ts')
   .sort()
-  .flatMap((file) => texts.findTextPairs(file, readFileSync(join(sources, file), 'utf8')));
+  .flatMap((file) => findTextPairs(file, readFileSync(join(sources, file), 'utf8')));
 
 // npm runs this script in src/web, and passes the caller's directory in INIT_CWD.
 const path = resolve(process.env['INIT_CWD'] ?? '.', output);
-writeFileSync(path, texts.toCsv(pairs));
+writeFileSync(path, toCsv(pairs));
 console.log(`Wrote ${pairs.length} pairs to ${path}`);

@@ -6,10 +6,8 @@ import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { runnerImport } from 'vite';
+import { restoreSpaces } from './template-spaces.ts';
 
-/** @type {{ module: typeof import('./template-spaces.ts') }} Node.js 20 cannot import TypeScript by itself. */
-const { module: templates } = await runnerImport(fileURLToPath(new URL('template-spaces.ts', import.meta.url)));
 const { values, positionals } = parseArgs({ options: { write: { type: 'boolean' } }, allowPositionals: true });
 
 // src/api/types.ts is generated.
@@ -51,7 +49,7 @@ try {
 
   for (const [file, original] of originals) {
     const copy = readFileSync(join(copies, file), 'utf8');
-    const formatted = file.endsWith('.vue') && copy !== original ? templates.restoreSpaces(original, copy) : copy;
+    const formatted = file.endsWith('.vue') && copy !== original ? restoreSpaces(original, copy) : copy;
     if (formatted === original) continue;
 
     if (formatted === undefined)
