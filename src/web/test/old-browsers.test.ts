@@ -1,16 +1,19 @@
+import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 
-it('a browser without Object.hasOwn is helped before the library is loaded', async () => {
-  const own = Object.hasOwn;
-  try {
-    Reflect.deleteProperty(Object, 'hasOwn');
+it('a browser without Object.hasOwn is helped before the library is loaded', () => {
+  // Vitest's own module loader needs Object.hasOwn, so this runs in another process.
+  const script = `
+    delete Object.hasOwn;
     const { VotingKey } = await import('../src/crypto/index.ts');
-    expect(Object.hasOwn).not.toBe(own);
-    expect([Object.hasOwn({ a: 1 }, 'a'), Object.hasOwn({ a: 1 }, 'toString')]).toEqual([true, false]);
-    expect(VotingKey.derive('My9nJ-ruuhJC-Dt8gP-ZhGg1C', 'o3JHbEwRLoXJh1').credential).toMatch(/^edceca54/);
-  } finally {
-    Object.defineProperty(Object, 'hasOwn', { value: own, configurable: true, writable: true });
-  }
+    const { credential } = VotingKey.derive('My9nJ-ruuhJC-Dt8gP-ZhGg1C', 'o3JHbEwRLoXJh1');
+    console.log(JSON.stringify([Object.hasOwn({ a: 1 }, 'a'), Object.hasOwn({ a: 1 }, 'toString'), credential]));`;
+  const output = execFileSync(process.execPath, ['--input-type=module', '--eval', script], {
+    cwd: import.meta.dirname,
+    encoding: 'utf8',
+  });
+
+  expect(JSON.parse(output)).toEqual([true, false, expect.stringMatching(/^edceca54/)]);
 });
 
 it('a browser without String.replaceAll reads a rule set with long numbers all the same', async () => {

@@ -46,7 +46,7 @@ async function measurePage(slower) {
       const name = '/crypto.js';
       const { Election, Sealed, VotingKey, systemRandom } = await import(name);
       // Throttling takes a moment to come into effect.
-      for (const end = performance.now() + 1000; performance.now() < end; );
+      for (const end = performance.now() + 1000; performance.now() < end;);
       /** @type {number[]} */
       const times = [];
       /** @template T @param {() => T} run @returns {T} */

@@ -50,7 +50,7 @@ for (const [name, run] of /** @type {[string, () => unknown][]} */ ([
   ['check', () => checkBallot(election, ballot)],
 ])) {
   const samples = [];
-  for (const end = performance.now() + 1000 * seconds; performance.now() < end; ) samples.push(timed(run)[0]);
+  for (const end = performance.now() + 1000 * seconds; performance.now() < end;) samples.push(timed(run)[0]);
   samples.sort((a, b) => a - b);
   const at = (/** @type {number} */ part) => samples[Math.floor(part * (samples.length - 1))]?.toFixed(0);
   console.log(

@@ -16,7 +16,7 @@ function translateStart(text: string): { english: string; length: number } | und
 
 function translateLine(line: string): string | undefined {
   const parts = new Set<string>();
-  for (let rest = line; rest !== ''; ) {
+  for (let rest = line; rest !== '';) {
     const found = translateStart(rest);
     if (found) parts.add(found.english);
     else if (hasChinese(rest.charAt(0))) return undefined;

@@ -79,7 +79,7 @@ async function loadProgress(): Promise<Progress> {
 }
 
 async function waitUntilIdle(): Promise<Progress> {
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     try {
       const progress = await loadProgress();
       if (!progress.busy) return progress;

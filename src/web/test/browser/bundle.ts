@@ -18,7 +18,7 @@ export type Files = ReadonlyMap<string, Buffer>;
 /** Unpacks a zip. The local headers must contain the file sizes, as ours do. */
 export function unzip(zip: Buffer): Files {
   const files = new Map<string, Buffer>();
-  for (let at = 0; zip.readUInt32LE(at) === 0x04034b50; ) {
+  for (let at = 0; zip.readUInt32LE(at) === 0x04034b50;) {
     const named = at + 30 + zip.readUInt16LE(at + 26);
     const from = named + zip.readUInt16LE(at + 28);
     const bytes = zip.subarray(from, from + zip.readUInt32LE(at + 18));

@@ -139,7 +139,7 @@ async function settleOverlaps(chair: Page): Promise<void> {
   await openTab(chair, '名册');
   await chair.getByRole('link', { name: '产权人部分相同' }).click();
   const usual = chair.getByRole('button', { name: '一套单独所有' });
-  for (await usual.first().waitFor(); (await usual.count()) > 0; ) {
+  for (await usual.first().waitFor(); (await usual.count()) > 0;) {
     const before = await usual.count();
     await usual.first().click();
     await chair.getByRole('button', { name: '记下：算两票' }).first().click();

@@ -29,7 +29,7 @@ const CLOCK_TOLERANCE = 60_000;
 /** Splits a file into lines. Every line must end with a line feed. */
 export function splitLines(bytes: Uint8Array): Uint8Array[] {
   const lines: Uint8Array[] = [];
-  for (let from = 0; from < bytes.length; ) {
+  for (let from = 0; from < bytes.length;) {
     const end = bytes.indexOf(0x0a, from);
     if (end < 0) throw new Fault('json', 'the last line has no line feed');
     lines.push(bytes.subarray(from, end));

@@ -17,7 +17,7 @@ export function readLines<T extends object>(
   findFault?: (document: T) => Bilingual | undefined,
 ): { readonly value: readonly (T & { readonly digest: DigestText })[] } | { readonly fault: Bilingual } {
   const value = [];
-  for (let from = 0; from < bytes.length; ) {
+  for (let from = 0; from < bytes.length;) {
     const number = nth(value.length);
     const lineEnd = bytes.indexOf(0x0a, from);
     if (lineEnd < 0) return { fault: inLine(number, bilingual('没有换行结尾', 'no line feed')) };
