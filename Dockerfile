@@ -1,17 +1,22 @@
 # Yepiao in a container: the program, compiled with its pages, and PostgreSQL's programs for its backups. Built by `docker compose build`,
 # which takes the arguments from .env (docs/operate/install.md, "Mirrors").
 
-# Both must be Debian 13, so that what is linked in the one is found in the other.
-ARG RUST_IMAGE=rust:1.95-trixie
+# All three must be Debian 13, because programs are copied between them and need the same libraries.
+ARG NODE_IMAGE=node:26-trixie-slim
+ARG RUST_IMAGE=rust:1.100-trixie
 ARG DEBIAN_IMAGE=debian:trixie-slim
-# Plain http, because the second image has no certificates yet. Apt checks the signatures of what it gets.
+# Plain http, because the Debian image has no certificates yet. Apt checks the signatures of what it gets.
 ARG APT_MIRROR=http://deb.debian.org
 
+FROM ${NODE_IMAGE} AS node
+
 FROM ${RUST_IMAGE} AS build
+# build.rs needs Node.js to build the pages (src/web), and Debian's is too old.
+COPY --from=node /usr/local /opt/node
+ENV PATH=/opt/node/bin:$PATH
 ARG APT_MIRROR
-# Node.js for the pages (src/web): build.rs builds them, and they become part of the program.
 RUN sed -i "s|http://deb.debian.org|${APT_MIRROR}|" /etc/apt/sources.list.d/debian.sources \
-    && apt-get update && apt-get install -y --no-install-recommends nodejs npm rsync && rm -rf /var/lib/apt/lists/*
+    && apt-get update && apt-get install -y --no-install-recommends rsync && rm -rf /var/lib/apt/lists/*
 WORKDIR /yepiao
 # The lock files hold the digest of each library, so a mirror cannot change one.
 ARG CRATES_MIRROR=

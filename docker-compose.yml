@@ -112,7 +112,8 @@ services:
     build:
       context: .
       args:
-        RUST_IMAGE: ${IMAGE_MIRROR:-docker.io/library}/rust:1.95-trixie
+        NODE_IMAGE: ${IMAGE_MIRROR:-docker.io/library}/node:26-trixie-slim
+        RUST_IMAGE: ${IMAGE_MIRROR:-docker.io/library}/rust:1.100-trixie
         DEBIAN_IMAGE: ${IMAGE_MIRROR:-docker.io/library}/debian:trixie-slim
         APT_MIRROR:
         CRATES_MIRROR:

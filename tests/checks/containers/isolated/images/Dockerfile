@@ -1,10 +1,13 @@
-# Stand-ins for the four official images. They imitate only what Yepiao relies on.
+# Stand-ins for the five official images. They imitate only what Yepiao relies on.
 
 FROM yepiao-debian AS debian
 # The local mirror is unsigned. Its packages were verified when they were downloaded.
 RUN rm -f /etc/apt/sources.list /etc/apt/apt.conf.d/*mmdebstrap \
     && printf 'Types: deb\nURIs: http://deb.debian.org/debian\nSuites: ./\nTrusted: yes\n' > /etc/apt/sources.list.d/debian.sources \
     && echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/unsafe-io
+
+FROM yepiao-debian AS node
+RUN ln -s /usr/bin/true /usr/local/bin/node && ln -s node /usr/local/bin/npm
 
 FROM debian AS rust
 COPY yepiao /opt/
