@@ -24,7 +24,7 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     # The checks take their tools from Debian. The Rust version must match Cargo.toml.
-    container: rust:1.95-trixie
+    container: rust:1.100-trixie
     timeout-minutes: 60
     outputs:
       parts: ${{ steps.list.outputs.parts }}
@@ -49,7 +49,7 @@ jobs:
     name: ${{ matrix.part }}
     needs: build
     runs-on: ubuntu-24.04
-    container: rust:1.95-trixie
+    container: rust:1.100-trixie
     timeout-minutes: 90
     strategy:
       fail-fast: false
@@ -64,6 +64,10 @@ jobs:
         with:
           path: ${{ env.CACHED_PATHS }}
           key: build-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}-${{ github.sha }}
+      - if: matrix.part == 'type-check'
+        run: rustup target add aarch64-apple-darwin x86_64-pc-windows-msvc
+      - if: matrix.part == 'windows'
+        run: rustup target add x86_64-pc-windows-gnu
       - run: .ci/run "$PART"
         env:
           PART: ${{ matrix.part }}
@@ -109,7 +113,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: rustup default 1.95
+      - uses: ./.github/actions/compilers
+        with:
+          target: x86_64-unknown-linux-gnu
       - run: tests/all compose
         env:
           DOCKER_ENGINE: installed

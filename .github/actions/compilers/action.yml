@@ -11,7 +11,7 @@ runs:
   steps:
     - uses: actions/setup-node@v5
       with:
-        node-version: 22
+        node-version: 26
         package-manager-cache: false
     - shell: bash
       env:
