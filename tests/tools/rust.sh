@@ -30,7 +30,7 @@ compile_tests() { # LIST TARGET…
   plain cargo_test --no-run "$@" || return
 
   # This guards the build time, so it is checked only where CI would notice.
-  if is_linux && [ -n "$(find "$built"/*/deps -name 'libyepiao*.rlib' -newer "$scratch/before-compiling")" ]; then
+  if is_linux && [ -n "$(find "$built"/*/build/yepiao* -name 'libyepiao*.rlib' -newer "$scratch/before-compiling")" ]; then
     echo "A library was compiled again for the tests. If a dev-dependency turns on a feature of a dependency, name that feature under" \
       "[dependencies] in Cargo.toml." >&2
     return 1

@@ -5,7 +5,7 @@
 copy_built_web_packages() {
   local folder
   [ ! -e src/web/node_modules ] || return 1
-  for folder in "$built"/debug/build/yepiao-*/out/web; do
+  for folder in "$built"/debug/build/yepiao/*/out/web; do
     [ -e "$folder/node_modules/.package-lock.json" ] || continue
     cmp -s {"$folder",src/web}/package-lock.json || continue
     cmp -s {"$folder",src/web}/package.json || continue
