@@ -72,7 +72,7 @@ const INSTALL: [&str; 8] = [
 const NONE: &str = "none";
 /// The advice shown when the web app cannot be built.
 const ADVICE: [&str; 3] = [
-    "Install Node.js (20.19+, 22.12+ or 24+) with npm (Debian: apt-get install nodejs npm), then build again with network access.",
+    "Install Node.js 26 or later with npm (https://nodejs.org), then build again with network access.",
     "Or run `npm ci --prefix src/web` on another machine, copy its src/web/dist here, and set YEPIAO_PAGES=/path/to/dist.",
     "Or set YEPIAO_PAGES=none to build without the web app. Owners will not be able to vote by phone.",
 ];
@@ -223,11 +223,8 @@ fn npm(folder: &Path, manual: &Path, arguments: &[&str]) -> Result<(), String> {
     if output.status.success() {
         return Ok(());
     }
-    let node = Command::new("node")
-        .arg("--version")
-        .output()
-        .map(|output| output.stdout)
-        .unwrap_or_default();
+    let node =
+        Command::new("node").arg("--version").output().map_or_default(|output| output.stdout);
     let node = String::from_utf8_lossy(&node);
     let stderr = String::from_utf8_lossy(&output.stderr);
     let stderr: Vec<&str> = stderr.lines().filter(|line| !line.trim().is_empty()).take(8).collect();

@@ -31,3 +31,7 @@ pub mod crypto {
         strong, threshold,
     };
 }
+
+// Only the benchmarks use it, but a dev-dependency would be compiled for every test.
+#[cfg(feature = "bench")]
+use criterion as _;

@@ -1,7 +1,5 @@
 //! The `yepiao` binary.
 
-use yepiao_platform::allocator;
-
 // Batch verification allocates and frees megabytes at a time. The system allocator returns that
 // memory to the kernel, which zeroes it again and slows verification by about 5%. Transparent huge
 // pages are disabled (`no_thp`), because they stayed mostly empty and used an extra 50 MB.
@@ -19,13 +17,5 @@ const COMMIT: &str =
     git_version::git_version!(args = ["--always", "--abbrev=8", "--exclude=*"], fallback = "");
 
 fn main() -> std::process::ExitCode {
-    // mimalloc keeps freed memory for a second, which under load adds 250 MiB to the service.
-    if std::env::args_os().any(|argument| argument == "serve")
-        && let Err(error) = allocator::restart_with_immediate_purge()
-    {
-        eprintln!("cannot restart: {error}. Set {}=0 to start directly.", allocator::PURGE_DELAY);
-        return std::process::ExitCode::FAILURE;
-    }
-
     yepiao::cli::main_with_commit(std::env::args_os(), COMMIT)
 }

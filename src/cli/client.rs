@@ -5,7 +5,11 @@ use std::time::Duration;
 
 use serde_json::Value;
 use ureq::Agent;
+use ureq::config::ConfigBuilder;
 use ureq::http::{Request, Response};
+use ureq::tls::RootCerts;
+use ureq::typestate::AgentScope;
+use yepiao_api::outside::gateway::configure_tls;
 use yepiao_election::language::Language;
 
 use super::CommandError;
@@ -52,13 +56,16 @@ pub(super) struct Answer {
 /// Whether a request to the URL succeeds. Ignores any proxy set in the environment.
 #[cfg_attr(not(target_os = "linux"), expect(dead_code, reason = "only setup calls it"))]
 pub(super) fn is_answering(url: &str, timeout: Duration) -> bool {
-    let agent: Agent = Agent::config_builder()
-        .timeout_global(Some(timeout))
-        .proxy(None)
-        .max_redirects(0)
-        .build()
-        .into();
+    let agent: Agent = configure_agent(timeout, None).build().into();
     agent.get(url).call().is_ok()
+}
+
+fn configure_agent(timeout: Duration, proxy: Option<ureq::Proxy>) -> ConfigBuilder<AgentScope> {
+    Agent::config_builder()
+        .timeout_global(Some(timeout))
+        .proxy(proxy)
+        .max_redirects(0)
+        .tls_config(configure_tls(RootCerts::WebPki))
 }
 
 impl Client {
@@ -73,11 +80,7 @@ impl Client {
     }
 
     fn with_proxy(base: String, proxy: Option<ureq::Proxy>, lang: Language) -> Self {
-        let config = Agent::config_builder()
-            .http_status_as_error(false)
-            .timeout_global(Some(TIMEOUT))
-            .proxy(proxy)
-            .max_redirects(0);
+        let config = configure_agent(TIMEOUT, proxy).http_status_as_error(false);
         Self { agent: config.build().into(), base, lang }
     }
 
@@ -214,5 +217,25 @@ mod tests {
             describe_problem(&problem, Language::English),
             "Not every field is right; area: too large"
         );
+    }
+
+    #[test]
+    fn starts_a_tls_handshake_for_an_https_address() {
+        use std::io::Read as _;
+        use std::net::{TcpListener, TcpStream};
+
+        const HANDSHAKE_RECORD: u8 = 22;
+
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let address = listener.local_addr().unwrap();
+        let server = std::thread::spawn(move || {
+            let mut first = [0];
+            listener.accept().unwrap().0.read_exact(&mut first).map(|()| first)
+        });
+
+        assert!(Client::direct(format!("https://{address}"), Language::English).get("").is_err());
+        // This ends the wait if the client never connected.
+        drop(TcpStream::connect(address));
+        assert_eq!(server.join().unwrap().unwrap(), [HANDSHAKE_RECORD]);
     }
 }

@@ -184,7 +184,7 @@ checks! {
         let election = v.election();
         let uuid = &election.parameters().uuid;
         let mut wide = [0; 64];
-        for (half, index) in wide.chunks_exact_mut(32).zip(0..) {
+        for (half, index) in wide.as_chunks_mut::<32>().0.iter_mut().zip(0..) {
             let preimage = v.text(&format!("cred_x{index}_preimage"));
             assert_eq!(
                 preimage,

@@ -80,7 +80,7 @@ impl Enterer {
 
     /// The suffix printed after the body's name, or an empty string if there is no mark.
     pub fn remark(mark: Option<Self>) -> String {
-        mark.map(|role| format!("［{}代录］", role.name())).unwrap_or_default()
+        mark.map_or_default(|role| format!("［{}代录］", role.name()))
     }
 
     /// Splits a signature that ends with a [`Self::remark`] into the body's name and the words of

@@ -31,8 +31,8 @@ pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
     }
 
     let mut bytes = [0; 32];
-    for (eight, limb) in bytes.chunks_exact_mut(8).zip(limbs) {
-        eight.copy_from_slice(&limb.to_le_bytes());
+    for (eight, limb) in bytes.as_chunks_mut().0.iter_mut().zip(limbs) {
+        *eight = limb.to_le_bytes();
     }
     Some(bytes)
 }

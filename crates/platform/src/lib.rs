@@ -3,7 +3,6 @@
 //! The public modules are portable. They call `system`, which has one implementation for Unix and
 //! one for Windows.
 
-pub mod allocator;
 pub mod desktop;
 pub mod disk;
 pub mod files;

@@ -40,7 +40,8 @@ pub use base::migrate::{
 };
 pub use base::pool::{Durability, Pool};
 pub use base::postgres::{
-    DumpError, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby,
+    DumpError, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, tls_provider,
+    waits_for_standby,
 };
 pub(crate) use base::text::column_enum;
 pub use base::time::{TimeDelta, Timestamp};

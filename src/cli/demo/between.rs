@@ -238,7 +238,7 @@ fn submit_petition(
     let opened = stage.client.post(&format!("{public}/petitions"), &petition, None)?;
 
     let path = format!("{public}/initiator/petitions/{}", text(&opened, "id"));
-    let pass = opened.get("pass").map(|pass| text(pass, "secret")).unwrap_or_default();
+    let pass = opened.get("pass").map_or_default(|pass| text(pass, "secret"));
     let headers = [("Yepiao-Secret", pass.as_str())];
     for signer in signers {
         let body = signer.identity().to_string();

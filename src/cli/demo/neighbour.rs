@@ -133,7 +133,7 @@ fn record_term(stage: &Stage<'_>) -> Result<(), CommandError> {
     });
     let term = director.post(&terms, &term)?;
 
-    let seat = list(&term, "members").first().map(|member| text(member, "id")).unwrap_or_default();
+    let seat = list(&term, "members").first().map_or_default(|member| text(member, "id"));
     let (account, _) = director.get("api/v1/me")?;
     let link = json!({ "name": NEIGHBOUR.name, "account": text(&account, "id") });
     let path = format!("{terms}/{}/members/{seat}", text(&term, "id"));

@@ -98,7 +98,7 @@ pub(super) fn number(value: &Value, name: &str) -> u64 {
 
 /// The fragment of a response's `link`.
 pub(super) fn secret(value: &Value) -> String {
-    text(value, "link").split_once('#').map(|(_, secret)| secret.to_owned()).unwrap_or_default()
+    text(value, "link").split_once('#').map_or_default(|(_, secret)| secret.to_owned())
 }
 
 /// An array field of a response, or an empty slice if it is missing.

@@ -17,7 +17,7 @@ use crate::cli::terminal::{pad, printable, shown, wrap_hanging, wrap_prose};
 
 /// The introduction. `origin` is given if the demo will keep running.
 pub(super) fn introduction(origin: Option<&str>, lang: Language) -> String {
-    let address = origin.map(|origin| format_address(origin, lang) + "\n").unwrap_or_default();
+    let address = origin.map_or_default(|origin| format_address(origin, lang) + "\n");
     let what = wrap_prose(lang.pick(
         "业票演示：湖光示范小区第一次业主大会会议\n\
          这是演示。小区和人都是虚构的；所有密钥和投票资格码都由这一个程序生成，没有秘密，不能用于真实的表决。\n\n",

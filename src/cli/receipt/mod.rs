@@ -340,7 +340,7 @@ impl Inputs<'_> {
             audit_receipt(record, self.file, self.checkpoint, lang)?;
         if let Some(Err(CheckpointFault::Shortened { .. })) = checkpoint {
             return Err(self.unusable(
-                &self.checkpoint.map(shown).unwrap_or_default(),
+                &self.checkpoint.map_or_default(shown),
                 "这份防改码比档案新，还不能比对；请用 yepiao verify --later 加上其后的记录",
                 "this checkpoint is newer than the record; to compare them, pass the later log \
                  entries to yepiao verify --later",

@@ -176,7 +176,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     let roll = match preview.build_roll() {
         Ok(roll) => roll,
         Err(faults) => {
-            let fault = faults.first().map(ToString::to_string).unwrap_or_default();
+            let fault = faults.first().map_or_default(ToString::to_string);
             return Err(CommandError(format!("{}: {fault}", shown(path))));
         }
     };
@@ -200,7 +200,7 @@ fn load_rules(matches: &ArgMatches, lang: Language) -> Result<Counting, CommandE
         None => {
             let path = Path::new(named);
             RuleSet::parse(&files::read(path, lang)?).map_err(|faults| {
-                let fault = faults.first().map(ToString::to_string).unwrap_or_default();
+                let fault = faults.first().map_or_default(ToString::to_string);
                 CommandError(format!("{}: {}", shown(path), printable(&fault, 300)))
             })?
         }
@@ -225,5 +225,5 @@ fn today(lang: Language) -> Result<jiff::civil::Date, CommandError> {
         || CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into());
     let seconds = i64::try_from(unix_seconds(lang)?).map_err(|_| clock_error())?;
     let time = jiff::Timestamp::from_second(seconds).map_err(|_| clock_error())?;
-    Ok(time.to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(UTC_OFFSET_HOURS))).date())
+    Ok(time.to_zoned_datetime(jiff::tz::TimeZone::fixed(jiff::tz::offset(UTC_OFFSET_HOURS))).date())
 }

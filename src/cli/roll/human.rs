@@ -139,8 +139,7 @@ impl Page<'_> {
     fn format_position(&self, at: RowPosition) -> String {
         let sheet = self.preview.layouts.get(at.table).filter(|_| self.preview.layouts.len() > 1);
         let sheet = sheet
-            .map(|layout| format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS)))
-            .unwrap_or_default();
+            .map_or_default(|layout| format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS)));
         match self.lang {
             Language::Chinese => format!("{sheet}第 {} 行", at.line),
             Language::English => format!("{sheet}line {}", at.line),

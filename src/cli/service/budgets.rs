@@ -13,8 +13,7 @@ pub(super) fn with_limits(command: Command, lang: Language) -> Command {
                  zh: &'static str,
                  en: &'static str| {
         let suffix = default
-            .map(|default| format!(" [{}: {default}]", lang.pick("默认", "default")))
-            .unwrap_or_default();
+            .map_or_default(|default| format!(" [{}: {default}]", lang.pick("默认", "default")));
         let help = format!("{}{suffix}", lang.pick(zh, en));
         Arg::new(name)
             .long(name)

@@ -188,6 +188,10 @@ fn choose_public_url(
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
+    // mimalloc keeps freed memory for a second, which under load adds 250 MiB to the service.
+    #[cfg(not(all(windows, target_env = "gnu")))]
+    mimalloc::option_set(mimalloc::sys::mi_option_purge_delay, 0);
+
     init_logging(matches, lang)?;
     if matches.get_flag("test-clock") || matches.contains_id("test-simulation") {
         print_error(lang.pick(

@@ -120,7 +120,7 @@ impl Row {
     }
 
     pub(super) fn to_text(&self) -> String {
-        let mut text = self.item.as_ref().map(|item| wrap_hanging("", item)).unwrap_or_default();
+        let mut text = self.item.as_ref().map_or_default(|item| wrap_hanging("", item));
         let mut label = self.label.as_str();
         if width(label) > LABEL_COLUMNS {
             text.push_str(&wrap_hanging("", label));

@@ -396,7 +396,7 @@ impl Sheet {
         let subject = escape(&self.subject);
         let headline = escape(&self.headline);
         let caveat = escape(&self.caveat);
-        let period = self.period.as_ref().map(|period| format!("{period}<br>")).unwrap_or_default();
+        let period = self.period.as_ref().map_or_default(|period| format!("{period}<br>"));
         let warnings: Vec<String> =
             self.warnings.iter().map(|warning| format!("<li>{}</li>", escape(warning))).collect();
         let warnings = warnings.concat();

@@ -64,10 +64,9 @@ impl Outcome {
                  check it later with yepiao receipt",
             )
         };
-        let code = self
-            .short_code()
-            .map(|code| format!("{}: {code}\n", lang.pick("查票码（简短）", "short code")))
-            .unwrap_or_default();
+        let code = self.short_code().map_or_default(|code| {
+            format!("{}: {code}\n", lang.pick("查票码（简短）", "short code"))
+        });
 
         format!("{what}{receipt}\n{code}{}: {}\n", lang.pick("查票码", "tracker"), self.tracker)
     }

@@ -441,7 +441,7 @@ pub(crate) fn checkpoint(world: &World, leaf_hashes: &[Digest]) -> Vec<u8> {
 
 /// Joins the lines, ending each with a newline.
 pub(crate) fn join_lines(lines: &[Vec<u8>]) -> Vec<u8> {
-    lines.iter().flat_map(|line| line.iter().copied().chain([b'\n'])).collect()
+    lines.iter().flat_map(|line| line.iter().copied().chain(*b"\n")).collect()
 }
 
 /// A record's files, except for the manifest, which is generated when they are zipped.

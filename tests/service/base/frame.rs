@@ -54,7 +54,7 @@ fn responses_have_security_headers_a_request_id_and_the_requested_language(serve
     let description = server.get("/api/v1/public/service").ok(200);
     assert_eq!((&description["demo"], &description["test_clock"]), (&json!(false), &json!(true)));
     let now: jiff::Timestamp = description["now"].as_str().unwrap().parse().unwrap();
-    assert!((server.now() - now).get_seconds().abs() < 30);
+    assert!((server.now() - now).as_secs().abs() < 30);
 }
 
 #[test]

@@ -52,7 +52,8 @@ fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
     }
     assert!(issue.add_photo(server, 90).text.contains("files_full"));
 
-    let today = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
+    let today =
+        server.now().to_zoned_datetime(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
     let shown = server.get(&issue.public).ok(200);
     assert_eq!(
         (&shown["state"], &shown["due"]),

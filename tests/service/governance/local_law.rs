@@ -94,8 +94,11 @@ impl LocalCommunity<'_> {
     }
 
     fn wait_for_day(&mut self, day: Date) {
-        let today =
-            self.server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
+        let today = self
+            .server
+            .now()
+            .to_zoned_datetime(jiff::tz::TimeZone::fixed(jiff::tz::offset(8)))
+            .date();
         wait_days(self.server, &mut self.chair, u32::try_from((day - today).get_days()).unwrap());
     }
 
@@ -416,8 +419,9 @@ fn a_long_holiday_extends_a_recorded_vote(server: &Server) {
     let [mut fixture] = create_communities(server, ["national"]);
     let read_days = |vote: &Value| {
         let time = |key: &str| vote[key].as_str().unwrap().parse::<jiff::Timestamp>().unwrap();
-        let first =
-            time("opens_at").to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
+        let first = time("opens_at")
+            .to_zoned_datetime(jiff::tz::TimeZone::fixed(jiff::tz::offset(8)))
+            .date();
         (first, time("closes_at").duration_since(time("opens_at")).as_hours() / 24)
     };
 

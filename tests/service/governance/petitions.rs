@@ -225,7 +225,8 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         (&json!("both"), &json!("handed_in"))
     );
 
-    let today = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
+    let today =
+        server.now().to_zoned_datetime(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date();
     assert_eq!(
         submitted["due"]["day"],
         today.checked_add(jiff::Span::new().days(30)).unwrap().to_string()

@@ -427,7 +427,7 @@ fn random_flats_give_the_same_roll_or_objection_by_import_and_by_put(server: &Se
             items.map(|item| text(&item["code"]).to_owned()).collect()
         };
         let row = waiting["items"].as_array().unwrap().iter().find(|row| row["line"] == line);
-        let held_for = row.map(|row| list_codes(&row["reasons"])).unwrap_or_default();
+        let held_for = row.map_or_default(|row| list_codes(&row["reasons"]));
         let answer = putting.put(address, flat);
 
         if held_for.is_empty() {

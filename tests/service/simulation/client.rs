@@ -320,7 +320,7 @@ impl Client {
         Reply {
             status: response.status_code,
             body: serde_json::from_slice(response.as_bytes()).unwrap_or_default(),
-            etag: etag.map(|(_, value)| value.clone()).unwrap_or_default(),
+            etag: etag.map_or_default(|(_, value)| value.clone()),
             bytes: response.into_bytes(),
         }
     }

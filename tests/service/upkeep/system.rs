@@ -190,9 +190,8 @@ openssl x509 -req -days 90 -in site.csr -CA ca.crt -CAkey ca.key -CAcreateserial
 fn serve_handshakes(folder: &Path) -> u16 {
     let chain = vec![CertificateDer::from_pem_file(folder.join("site.crt")).unwrap()];
     let key = PrivateKeyDer::from_pem_file(folder.join("site.key")).unwrap();
-    let builder = rustls::ServerConfig::builder_with_provider(Arc::new(
-        rustls::crypto::ring::default_provider(),
-    ));
+    let builder =
+        rustls::ServerConfig::builder_with_provider(Arc::new(yepiao_store::tls_provider()));
     let builder = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let config = Arc::new(builder.with_single_cert(chain, key).unwrap());
 

@@ -21,7 +21,7 @@ struct OutboxQuery {
 
 async fn list(call: Call, query: web::Query<OutboxQuery>) -> Answer {
     let mut messages: Vec<TestMessage> =
-        call.service().sms().outbox().map(Outbox::messages).unwrap_or_default();
+        call.service().sms().outbox().map_or_default(Outbox::messages);
     let skip_count =
         query.last.map_or(0, |wanted_count| messages.len().saturating_sub(wanted_count));
     messages.drain(..skip_count);

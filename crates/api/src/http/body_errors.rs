@@ -208,7 +208,7 @@ fn keyword<'s>(schema: &'s Value, name: &str) -> &'s Value {
 }
 
 fn list<'s>(schema: &'s Value, name: &str) -> &'s [Value] {
-    keyword(schema, name).as_array().map(Vec::as_slice).unwrap_or_default()
+    keyword(schema, name).as_array().map_or_default(Vec::as_slice)
 }
 
 /// The value of a keyword that holds one string or a list of them.

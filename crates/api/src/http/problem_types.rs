@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use actix_web::http::Method;
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Html, html};
 use yepiao_election::language::Text;
 use yepiao_flows::{Description, Refusal, Samples as _};
 
@@ -75,7 +75,7 @@ async fn show_problem_type(call: Call) -> Answer {
     call.to_response(Ok(reply::page(&render_page(code, &render_messages(code, messages)))))
 }
 
-fn render_messages(code: &str, messages: &[Message]) -> Markup {
+fn render_messages(code: &str, messages: &[Message]) -> Html {
     html! {
         @for message in messages {
             @let [chinese, english] = &message.title;
@@ -97,7 +97,7 @@ fn render_messages(code: &str, messages: &[Message]) -> Markup {
 }
 
 /// Shows the text between backticks as code.
-fn render_hint(hint: &str) -> Markup {
+fn render_hint(hint: &str) -> Html {
     let parts = hint.split('`').zip([false, true].into_iter().cycle());
     html! {
         @for (text, is_code) in parts {
@@ -106,7 +106,7 @@ fn render_hint(hint: &str) -> Markup {
     }
 }
 
-fn render_page(heading: &str, content: &Markup) -> String {
+fn render_page(heading: &str, content: &Html) -> String {
     let page = html! {
         (DOCTYPE)
         html lang="en" {

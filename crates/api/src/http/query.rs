@@ -66,8 +66,7 @@ impl QueryParameters {
     fn find_type_errors(&self, request: &HttpRequest) -> Vec<InvalidField> {
         let route = request.match_pattern().unwrap_or_default();
         let given = web::Query::<Vec<(String, String)>>::from_query(request.query_string())
-            .map(web::Query::into_inner)
-            .unwrap_or_default();
+            .map_or_default(web::Query::into_inner);
 
         let mut errors = Vec::new();
         for parameter in &self.0 {

@@ -9,7 +9,7 @@ use actix_web::{HttpMessage as _, HttpRequest};
 pub(super) struct RequestId(pub(super) String);
 
 pub(crate) fn request_id(request: &HttpRequest) -> String {
-    request.extensions().get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default()
+    request.extensions().get::<RequestId>().map_or_default(|id| id.0.clone())
 }
 
 pub(super) fn new_request_id(now: Timestamp) -> String {

@@ -6,7 +6,7 @@
 //! or the first image of at least 300 pixels. Link crawlers run no scripts, so all of this has to
 //! be in the HTML.
 
-use maud::Render as _;
+use maud::html;
 
 /// The text of the link preview. It must not depend on the poll's state, because chat apps cache
 /// previews for a long time.
@@ -32,9 +32,12 @@ pub(crate) fn with_link_preview(
     let (before, rest) = html.split_once("<title>")?;
     let (_, after) = rest.split_once("</title>")?;
 
-    let title = title.render().0;
+    let title = html! { (title) }.into_string();
     let image_tag = first_image_path(html).map(|path| {
-        format!("<meta property=\"og:image\" content=\"{}{path}\">", origin.render().0)
+        format!(
+            "<meta property=\"og:image\" content=\"{}{path}\">",
+            html! { (origin) }.into_string()
+        )
     });
 
     Some(format!(

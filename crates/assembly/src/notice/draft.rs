@@ -503,10 +503,9 @@ pub(super) fn candidates(package: &Agenda) -> String {
         AgendaItem::Matter(_) | AgendaItem::Choice(_) => Vec::new(),
     });
     let line = |(index, (candidate, label)): (usize, (&Candidate, String))| {
-        let job = candidate.occupation.as_deref().map(|job| format!("，{job}")).unwrap_or_default();
-        let building = shown_building(candidate, &label)
-            .map(|building| format!("，{building}"))
-            .unwrap_or_default();
+        let job = candidate.occupation.as_deref().map_or_default(|job| format!("，{job}"));
+        let building =
+            shown_building(candidate, &label).map_or_default(|building| format!("，{building}"));
         format!("{}. {label}{building}，{} 岁{job}", index.saturating_add(1), candidate.age_band)
     };
     all.enumerate().map(line).collect::<Vec<_>>().join("\n")

@@ -79,7 +79,7 @@ impl Waiting {
 }
 
 fn id((code, column, word, topic): Key<'_>) -> String {
-    let topic = topic.map(|topic| format!(" {topic:?}")).unwrap_or_default();
+    let topic = topic.map_or_default(|topic| format!(" {topic:?}"));
     let mut id = Digest::of(format!("{code:?} {column:?} {word}{topic}").as_bytes()).to_string();
     id.truncate(16);
     id

@@ -373,7 +373,7 @@ impl Preview {
             .filter(|at| !self.list_reasons(*at).any(Waiting::is_outdated));
         let units = self.group_by_unit(current);
         let ask = |at: RowPosition| {
-            let others = units.get(&self.find_row(at)?.unit).map(Vec::as_slice).unwrap_or_default();
+            let others = units.get(&self.find_row(at)?.unit).map_or_default(Vec::as_slice);
             // The flat should still count in the totals, so excluding its only row is offered last.
             let mut offers = vec![match others {
                 [] => offer_unknown_owner(at),

@@ -244,8 +244,7 @@ impl Preview {
             cells
                 .iter()
                 .find(|cell| cell.field == Some(field))
-                .map(|cell| cell.text.clone())
-                .unwrap_or_default()
+                .map_or_default(|cell| cell.text.clone())
         };
         let room = Some(text(Field::Room))
             .filter(|room| !room.is_empty())

@@ -64,7 +64,7 @@ fn strip_one(item: &str) -> Option<&str> {
     if let Some(numbered) = ["议题", "议程", "第"].iter().find_map(|word| item.strip_prefix(word))
     {
         let (rest, _) = strip_number(numbered.trim_start())?;
-        let rest = rest.strip_prefix('项').or(Some(rest).filter(|_| !item.starts_with('第')))?;
+        let rest = rest.strip_prefix('项').or((!item.starts_with('第')).then_some(rest))?;
         return strip_sign(rest, ".、:,").or_else(|| rest.strip_prefix(' '));
     }
 

@@ -23,7 +23,7 @@ pub(crate) fn month_and_day(text: &str) -> Option<(u32, u32)> {
                 && digits(year)
                 && (year.starts_with("19") || year.starts_with("20"));
             let small = month.len() <= 2 && day.len() <= 2;
-            Some((short(month)?, short(day)?)).filter(|_| is_year && small)
+            (is_year && small).then_some((short(month)?, short(day)?))
         }
         [day, month] if named(month).is_some() => Some((named(month)?, short(day)?)),
         [month, day] => Some((named(month)?, short(day)?)),

@@ -62,7 +62,7 @@ impl<'a> Item<'a> {
     }
 
     fn votes_for(&self, option: usize) -> Weight {
-        self.result.options().get(option).map(|option| option.both).unwrap_or_default()
+        self.result.options().get(option).map_or_default(|option| option.both)
     }
 
     /// `omitted` owners raise the quorum whether or not they would have voted. Returns `None` if

@@ -53,7 +53,7 @@ impl EarlyEnd {
 
     fn format_time(self) -> Option<Text<String>> {
         let instant = Timestamp::from_millisecond(self.confirmed.try_into().ok()?).ok()?;
-        let time = instant.to_zoned(TimeZone::fixed(tz::offset(8)));
+        let time = instant.to_zoned_datetime(TimeZone::fixed(tz::offset(8)));
         let formats = ["%Y年%-m月%-d日 %H:%M", "%-d %B %Y, %H:%M"];
         Some(formats.map(|format| time.strftime(format).to_string()))
     }

@@ -276,7 +276,7 @@ pub fn add_up(
         add(&mut totals.answered)?;
         for (index, QuestionTotals { options, skipped }) in totals.questions.iter_mut().enumerate()
         {
-            let chosen = answers.get(index).map(Answer::options).unwrap_or_default();
+            let chosen = answers.get(index).map_or_default(Answer::options);
             if chosen.is_empty() {
                 add(skipped)?;
             }

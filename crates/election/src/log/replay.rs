@@ -305,7 +305,7 @@ impl Lookup for Replay {
             last: self.last_ballot(voter),
             paper: voter.paper,
         };
-        Ok(self.voters.get(credential).map(standing).unwrap_or_default())
+        Ok(self.voters.get(credential).map_or_default(standing))
     }
 
     fn same(&mut self, sha256: &Digest) -> Result<Option<u64>, Infallible> {

@@ -76,8 +76,7 @@ fn list_frequent_viewers(
             (*last - *first < TimeDelta::days(1)).then_some(*first)
         });
         if let Some(began_at) = began_at {
-            let name =
-                account::by_id(ctx.conn, &id)?.map(|account| account.name).unwrap_or_default();
+            let name = account::by_id(ctx.conn, &id)?.map_or_default(|account| account.name);
             found.push(ManyLooks { name, count, began_at });
         }
     }

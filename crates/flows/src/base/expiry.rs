@@ -43,7 +43,7 @@ pub(crate) fn add_years(at: Timestamp, years: i64) -> Timestamp {
     let try_add_years = || {
         jiff::Timestamp::from_millisecond(at.as_millis())
             .ok()?
-            .to_zoned(TimeZone::UTC)
+            .to_zoned_datetime(TimeZone::UTC)
             .checked_add(Span::new().try_years(years).ok()?)
             .ok()
     };

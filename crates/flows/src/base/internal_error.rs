@@ -130,7 +130,7 @@ fn describe_without_values(error: &(dyn StdError + 'static)) -> String {
                 reason.rsplit_once(" column ").and_then(|(_, number)| number.parse::<usize>().ok());
             format!(
                 "JSON of another shape{}",
-                column.map(|column| format!(" at column {column}")).unwrap_or_default()
+                column.map_or_default(|column| format!(" at column {column}"))
             )
         }
         None => {

@@ -148,7 +148,7 @@ impl MaskedList {
 
         let spellings = address::list_spellings(unit, &self.buildings);
         let listed = spellings.iter().find(|unit| !self.find_voter_numbers(unit).is_empty());
-        listed.map(|unit| self.find(unit, after, limit)).unwrap_or_default()
+        listed.map_or_default(|unit| self.find(unit, after, limit))
     }
 
     /// Unpacks every voter, which is slow for a large list.

@@ -314,7 +314,7 @@ fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) ->
         }
         SendOutcome::Postponed { pause } => postpone(ctx, row, *pause)?,
         SendOutcome::Held(cause) => {
-            sms_holds::place(ctx, cause, Some(row.kind).filter(|_| !row.urgent))?;
+            sms_holds::place(ctx, cause, (!row.urgent).then_some(row.kind))?;
             postpone(ctx, row, sms_holds::RETRY)?
         }
     };

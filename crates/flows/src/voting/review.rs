@@ -272,7 +272,7 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
         }
         _ => (
             WarnedStep::Announce,
-            poll.election().map(|election| election.candidates.clone()).unwrap_or_default(),
+            poll.election().map_or_default(|election| election.candidates.clone()),
         ),
     };
     concerns.extend(

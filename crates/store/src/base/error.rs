@@ -130,7 +130,7 @@ impl From<Error> for StoreError {
             }
             Error::DatabaseError(kind, info) => {
                 let constraint_suffix =
-                    info.constraint_name().map(|name| format!(", {name}")).unwrap_or_default();
+                    info.constraint_name().map_or_default(|name| format!(", {name}"));
                 Self::Other(format!("{kind:?}{constraint_suffix}: {}", info.message()))
             }
             // Diesel's message only names the column. The error's `source()` says what is wrong

@@ -104,8 +104,8 @@ pub fn delete_personal_data(
         .load(conn)?;
 
     guards::disable_triggers(conn)?;
-    release_door_photos(conn, community, &[poll.to_owned()])?;
-    delete_personal_rows(conn, &[poll.to_owned()])?;
+    release_door_photos(conn, community, std::slice::from_ref(poll))?;
+    delete_personal_rows(conn, std::slice::from_ref(poll))?;
     // Scans belong to the poll itself or to one of its folders, `POLL/FOLDER`.
     for (id, _) in community_files.into_iter().filter(|(_, owner)| {
         file_owner_ids.contains(owner) || owner.split('/').next() == Some(poll.as_str())

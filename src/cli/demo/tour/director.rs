@@ -207,7 +207,7 @@ impl<'a> Director<'a> {
 
     fn add_rivals(&self, stage: &Stage<'_>, visitor: &Owner) -> Result<(), CommandError> {
         let is_sample = matches!(self.visit.state().roll, RollChoice::Sample);
-        let list_rivals = || self.visit.election().map(|it| it.rivals).unwrap_or_default();
+        let list_rivals = || self.visit.election().map_or_default(|it| it.rivals);
 
         let mut refusal = None;
         for owner in one_per_household(std::iter::once(visitor).chain(&self.owners)).skip(1) {

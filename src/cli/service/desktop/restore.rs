@@ -58,7 +58,7 @@ impl Candidate {
 pub(super) fn summarise(contents: &Contents) -> Text<String> {
     let Contents { communities, unit_count, poll_count, last_change_at, .. } = contents;
     let [zh_names, en_names] = ["、", ", "].map(|comma| printable(&communities.join(comma), 100));
-    let [zh_time, en_time] = last_change_at.map(describe_time).unwrap_or_default();
+    let [zh_time, en_time] = last_change_at.map_or_default(describe_time);
 
     [
         format!("{zh_names}：{unit_count} 套房，{poll_count} 次表决，数据截至{zh_time}"),

@@ -4,7 +4,6 @@
 use std::path::Path;
 
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
-use rustls::crypto::ring;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
@@ -70,7 +69,7 @@ pub(super) fn read_chain(
     }
 
     let roots = RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() };
-    let algorithms = ring::default_provider().signature_verification_algorithms.all;
+    let algorithms = yepiao_store::tls_provider().signature_verification_algorithms.all;
     let verdict = verify_server_cert_signed_by_trust_anchor(
         &leaf,
         &roots,
@@ -121,7 +120,7 @@ fn find_key_fault(pem: &str, chain: &CertificateChain) -> Option<Text> {
     // Caddy supports more key types than rustls, so an unsupported type is accepted. Only a
     // definite mismatch is an error.
     match key.map(|key| {
-        CertifiedKey::from_der(chain.certificates.clone(), key, &ring::default_provider())
+        CertifiedKey::from_der(chain.certificates.clone(), key, &yepiao_store::tls_provider())
     }) {
         None => Some([
             "这不是私钥，或者私钥带密码。请用和证书一起下载的 .key 结尾的文件",

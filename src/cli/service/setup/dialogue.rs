@@ -138,8 +138,7 @@ impl Dialogue<'_> {
 
         let previous_answer = numbered_choices()
             .find(|(_, (word, _))| *word == previous_answer)
-            .map(|(number, _)| number)
-            .unwrap_or_default();
+            .map_or_default(|(number, _)| number);
         self.ask(flag, ["请输入序号", "Number"], &previous_answer, |typed_answer| {
             let typed_answer = half_width(typed_answer);
             let chosen_entry = numbered_choices().find(|(number, (word, _))| {

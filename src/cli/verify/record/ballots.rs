@@ -88,13 +88,13 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
         (Fate::Void(by), Language::Chinese) => {
             format!(
                 "，没有计入：第 {by} 条把它作废了。{}",
-                void(by).map(|void| describe_void_reason(void, lang)).unwrap_or_default()
+                void(by).map_or_default(|void| describe_void_reason(void, lang))
             )
         }
         (Fate::Void(by), Language::English) => {
             format!(
                 ", but does not count: entry {by} voided it. {}",
-                void(by).map(|void| describe_void_reason(void, lang)).unwrap_or_default()
+                void(by).map_or_default(|void| describe_void_reason(void, lang))
             )
         }
         (Fate::Replaced(by), Language::Chinese) => {

@@ -64,7 +64,7 @@ pub(super) fn find_reservation(checked: &Checked) -> Option<Text> {
 fn list_all(checked: &Checked) -> Vec<Line> {
     let record = &checked.record;
     let report = &record.report;
-    let mut lines = checked.disclosure.as_ref().map(|one| one.lines.clone()).unwrap_or_default();
+    let mut lines = checked.disclosure.as_ref().map_or_default(|one| one.lines.clone());
 
     let result = checked.result();
     if record.has_official_platform && result.is_some() {

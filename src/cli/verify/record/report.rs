@@ -80,7 +80,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     let levels = valid_record.and_then(|record| remarks::levels(record, lang));
 
     let select = |is_wanted: fn(&Line) -> bool| {
-        valid_record.map(|_| disclosure::list_lines(checked, lang, is_wanted)).unwrap_or_default()
+        valid_record.map_or_default(|_| disclosure::list_lines(checked, lang, is_wanted))
     };
     let mut notes = select(|line| line.level == Level::Note);
     notes.extend(result.map(|result| describe_majorities(result, lang)));
@@ -108,8 +108,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
             .people
             .election
             .as_ref()
-            .map(|(parameters, _)| shorten(&parameters.name))
-            .unwrap_or_default(),
+            .map_or_default(|(parameters, _)| shorten(&parameters.name)),
         verdict,
         headline: lang.select(headline).to_owned(),
         caveat,
@@ -118,14 +117,13 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         findings: list_groups(report, lang),
         kept: human::list_given(checked, lang),
         electorate: result
-            .map(|result| describe_electorate(result.extent, result.entitled, lang))
-            .unwrap_or_default(),
+            .map_or_default(|result| describe_electorate(result.extent, result.entitled, lang)),
         rows_heading: if checked.has_attested_items() {
             lang.pick("表决结果（人数已重算）", "Result, with recounted head counts")
         } else {
             lang.pick("重算的结果", "Recounted result")
         },
-        rows: result.map(|result| list_rows(result, lang)).unwrap_or_default(),
+        rows: result.map_or_default(|result| list_rows(result, lang)),
         notes,
         printed_notes,
         terminal_hint: edition::suggest_exact(checked, lang),

@@ -100,7 +100,7 @@ fn a_replacement_slip_can_be_tracked_from_request_to_delivery(server: &Server) {
 
     let tomorrow = server
         .now()
-        .to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8)))
+        .to_zoned_datetime(jiff::tz::TimeZone::fixed(jiff::tz::offset(8)))
         .date()
         .tomorrow()
         .unwrap();

@@ -51,7 +51,7 @@ fn turnout_counts_each_voter_on_the_day_of_their_first_valid_vote(server: &Serve
     sign_in_again(&mut desk);
     let open = &mut desk.open;
     assert_eq!(last_three_days(open), [2, 3, 3]);
-    let today = server.now().to_zoned(jiff::tz::offset(8).to_time_zone()).date();
+    let today = server.now().to_zoned_datetime(jiff::tz::offset(8).to_time_zone()).date();
     assert_eq!(days(open, &open.poll.chair).last().unwrap()["day"], today.to_string());
 
     let void = format!("{}/voters/{}/void-ballot", open.poll.path, open.voters[1].number);

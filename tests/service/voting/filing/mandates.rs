@@ -16,8 +16,10 @@ const ID: &str = "990104196705178472";
 
 /// The ID number of somebody who is 16 or 17.
 fn minor_id_number(server: &Server) -> String {
-    let digits =
-        format!("990104{}1231001", server.now().to_zoned(jiff::tz::TimeZone::UTC).year() - 17);
+    let digits = format!(
+        "990104{}1231001",
+        server.now().to_zoned_datetime(jiff::tz::TimeZone::UTC).year() - 17
+    );
     with_check_digit(&digits)
 }
 

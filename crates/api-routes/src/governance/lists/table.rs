@@ -74,7 +74,7 @@ async fn load_table_and_log_access(
         let list = lists::lock_for_staff(ctx, access, &path.list)?;
         Ok((
             table::load_and_log_access(ctx, access, &list)?,
-            list.figures.digest.map(|digest| digest.to_string()).unwrap_or_default(),
+            list.figures.digest.map_or_default(|digest| digest.to_string()),
         ))
     });
     table_future.await

@@ -79,8 +79,7 @@ impl TermProposal {
             account: linked_account.map(|row| format!("{} ({})", row.name, row.login)),
             replaces_term: matches!(proposal.change, Change::NewTerm(_)),
             proposed_by: account::by_id(ctx.conn, &AccountId::new(&proposal.by))?
-                .map(|row| row.name)
-                .unwrap_or_default(),
+                .map_or_default(|row| row.name),
             proposed_on: proposal.on.to_string(),
             waits_for: if proposal.waits_for == Side::Committee {
                 Role::Chair

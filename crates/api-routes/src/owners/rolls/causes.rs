@@ -435,8 +435,8 @@ fn build_decision_item(
         at: at.into(),
         unit: preview.unit(&draft.workbook, at).map(Into::into),
         names: accepted.map(|entry| names.owner_name(&entry.row.name)).collect(),
-        reason: first.map(|recorded| recorded.reason.clone()).unwrap_or_default(),
-        by: first.map(|recorded| recorded.by.to_string()).unwrap_or_default(),
-        decided_at: to_rfc3339(first.map(|recorded| recorded.at).unwrap_or_default()),
+        reason: first.map_or_default(|recorded| recorded.reason.clone()),
+        by: first.map_or_default(|recorded| recorded.by.to_string()),
+        decided_at: to_rfc3339(first.map_or_default(|recorded| recorded.at)),
     }
 }

@@ -57,7 +57,7 @@ struct Namesake {
 
 impl From<QuestionDetails> for NamesakeQuestion {
     fn from(QuestionDetails { question, is_answered, phone_groups }: QuestionDetails) -> Self {
-        let name = question.owners.first().map(|owner| owner.name.clone()).unwrap_or_default();
+        let name = question.owners.first().map_or_default(|owner| owner.name.clone());
         let owners =
             question.owners.into_iter().zip(phone_groups).map(|(owner, phone_group)| Namesake {
                 units: owner.units.into_iter().map(Address::from).collect(),

@@ -223,8 +223,7 @@ fn build_row(
         area_centi_m2: row.area,
         found: preview
             .find_reason(cause, at)
-            .map(|reason| names.cell_text(reason.column, &reason.found))
-            .unwrap_or_default(),
+            .map_or_default(|reason| names.cell_text(reason.column, &reason.found)),
         remarks: names.remark_text(&row.remarks),
     })
 }

@@ -243,7 +243,7 @@ fn get_slip_status(call: Call, path: PathParams<SlipPath>, tour: &Tour) -> Pendi
 }
 
 async fn get_latest_code_sms(call: Call) -> Answer {
-    let messages = call.service().sms().outbox().map(Outbox::messages).unwrap_or_default();
+    let messages = call.service().sms().outbox().map_or_default(Outbox::messages);
     let oldest_valid = call.service().now() - CODE_TTL;
     let newest_sms = messages
         .iter()

@@ -93,7 +93,7 @@ fn list_ticks(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
         let poll = polls::load(ctx, access, &path.poll)?;
         let flats = flats::list_visible(ctx, access, &poll)?;
         let tick_times = ticks::load(ctx, &path.poll)?;
-        let awaited = estimate::find(ctx, &poll)?.map(|found| found.awaited).unwrap_or_default();
+        let awaited = estimate::find(ctx, &poll)?.map_or_default(|found| found.awaited);
         let entry_times: HashMap<Stairwell, Timestamp> = ticks::list_entered_stairs(ctx, &poll)?
             .into_iter()
             .map(|row| ((row.building, row.stair), row.last_entered_at))

@@ -5,7 +5,7 @@ use std::fs::File;
 use std::io::Write as _;
 use std::sync::Arc;
 
-use maud::Markup;
+use maud::Html;
 use yepiao_api::background::counting::{
     CachedFile, FileBody, FileKind, get_or_build_record, rewrite_record,
 };
@@ -202,7 +202,7 @@ fn build_bundle(
                 format!("{photo_number}. {}　{}", posting.place, source.format_time(posting.at)),
             ));
         }
-        bundle.append_pages(&pictures::render(
+        bundle.append_pages(pictures::render(
             &source.frame,
             &format!("张贴照片：{}", notice.text.kind.names()[0]),
             PictureSize::Photo,
@@ -288,8 +288,8 @@ impl BundleWriter {
     }
 
     /// Appends pages to the combined file.
-    fn append_pages(&mut self, pages: &Markup) -> Result<(), Error> {
-        self.combined_file.write_all(pages.0.as_bytes()).map_err(write_error)
+    fn append_pages(&mut self, pages: Html) -> Result<(), Error> {
+        self.combined_file.write_all(pages.into_string().as_bytes()).map_err(write_error)
     }
 
     /// Appends uploaded images to the combined file, and adds PDFs to the list of files to print
@@ -318,12 +318,12 @@ impl BundleWriter {
             uploads.into_iter().partition(|(path, _)| path.rsplit('.').next() == Some("pdf"));
         self.pdf_paths.extend(pdfs.into_iter().map(|(_, caption)| format!("{title}：{caption}")));
         let pages = pictures::render(&self.frame, title, size, &images);
-        self.append_pages(&pages)
+        self.append_pages(pages)
     }
 
     /// Adds a sheet as a separate file, and appends it to the combined file.
     fn add_document(&mut self, name: &str, document: &Document) -> Result<(), Error> {
-        self.append_pages(&document.body)?;
+        self.append_pages(document.body.clone())?;
         self.add(name, document.to_html().as_bytes())
     }
 
@@ -445,7 +445,7 @@ impl BundleWriter {
         }
         let mut sheet = Report::new("要另外打印的 PDF 文件");
         sheet.add_text(self.pdf_paths.join("\n"));
-        self.append_pages(&source.render(&sheet).body)
+        self.append_pages(source.render(&sheet).body)
     }
 
     fn add_file(&mut self, name: &str, file: &CachedFile) -> Result<(), Error> {

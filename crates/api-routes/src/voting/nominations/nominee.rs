@@ -157,7 +157,7 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
     let view = OwnNomination {
         poll: poll.row.id.to_string(),
         form: nomination.map(|nomination| nomination.form().into()),
-        reasons: rejected_nomination.map(rejection_reasons).unwrap_or_default(),
+        reasons: rejected_nomination.map_or_default(rejection_reasons),
         removal: stored.content.as_ref().and_then(|content| content.removal),
         dismissal: stored.content.as_ref().and_then(|content| content.dismissal.clone()),
         is_unchecked_form: stored.is_unchecked_form(),

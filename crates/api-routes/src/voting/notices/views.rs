@@ -173,8 +173,7 @@ fn title(text: &notice::Notice) -> String {
     text.parts
         .iter()
         .find(|part| part.part == notice::Part::Title)
-        .map(|part| part.text.clone())
-        .unwrap_or_default()
+        .map_or_default(|part| part.text.clone())
 }
 
 impl From<notices::Notice> for NoticeListItem {

@@ -194,7 +194,7 @@ impl DoubleReturn {
             room: unit.to_string(),
             address: unit.into(),
             envelopes: envelopes.collect(),
-            settled_by: double.settled_by.map(Vec::from).unwrap_or_default(),
+            settled_by: double.settled_by.map_or_default(Vec::from),
             unsettled,
             proposal,
         })

@@ -31,7 +31,7 @@ fn check_keys(connection: &mut Connection, service: &Service) -> Result<(), Star
             }
         }
         KeyVerdict::Foreign(faults) => {
-            let [zh, en] = faults.first().map(KeyFault::describe).unwrap_or_default();
+            let [zh, en] = faults.first().map_or_default(KeyFault::describe);
             return Err(StartFault::Secrets(format!(
                 "这份密钥打不开这个数据库：{zh}。请换回原来的密钥文件，不要生成新的 (they do not \
                  open this database: {en}. Put the original secrets file back; new keys cannot \

@@ -117,7 +117,7 @@ fn fetch_validity(
     now: u64,
 ) -> io::Result<RangeInclusive<u64>> {
     let builder = ClientConfig::builder_with_details(
-        Arc::new(rustls::crypto::ring::default_provider()),
+        Arc::new(yepiao_store::tls_provider()),
         Arc::new(FixedTime(now)),
     );
     let builder = builder.with_safe_default_protocol_versions().map_err(io::Error::other)?;

@@ -1,5 +1,6 @@
 //! The HTTP client for gateways and providers.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use ureq::Agent;
@@ -10,6 +11,15 @@ use crate::outside::gateway::{MAX_CALLS, SmsError};
 /// The request timeout. A send attempt, including any lookups before it, must finish within
 /// `LEASE` in [`yepiao_flows::owners::sending`].
 const TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Every agent needs this, because ureq is built without cryptography of its own.
+pub fn configure_tls(authorities: RootCerts) -> TlsConfig {
+    let provider = Arc::new(yepiao_store::tls_provider());
+    TlsConfig::builder()
+        .root_certs(authorities)
+        .unversioned_rustls_crypto_provider(provider)
+        .build()
+}
 
 /// Builds a client that trusts these authorities.
 pub(super) fn build_agent(authorities: RootCerts) -> Agent {
@@ -23,7 +33,7 @@ pub(super) fn build_agent(authorities: RootCerts) -> Agent {
         // Keep connections open, or most calls would need a new TLS handshake.
         .max_idle_connections(MAX_CALLS)
         .max_idle_connections_per_host(MAX_CALLS)
-        .tls_config(TlsConfig::builder().root_certs(authorities).build())
+        .tls_config(configure_tls(authorities))
         .user_agent(concat!("yepiao/", env!("CARGO_PKG_VERSION")))
         .max_response_header_size(16 * 1024)
         .build();

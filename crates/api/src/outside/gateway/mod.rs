@@ -37,6 +37,7 @@ pub use alert_webhook::AlertWebhook;
 pub(crate) use courier::{SenderThreads, send_due_messages};
 pub use event_webhook::parse_webhook_url;
 pub(crate) use event_webhook::post_event;
+pub use http::configure_tls;
 pub use outbox::{Outbox, TestMessage};
 use provider::ProviderGateway;
 pub(crate) use provider::SmsFinding;

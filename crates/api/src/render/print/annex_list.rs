@@ -1,7 +1,7 @@
 //! Prints the list of a poll's attachments (附件目录), each with its digest and a QR code that opens
 //! it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_flows::voting::annexes::{self as files, PlacedAnnex};
 use yepiao_flows::voting::polls::Poll;
 
@@ -28,7 +28,7 @@ fn describe_place(placed: &PlacedAnnex<'_>) -> String {
 
 /// Renders the list, or nothing if the poll has no attachments. `origin` is the service's origin
 /// URL.
-pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup {
+pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Html {
     let attachments = files::list(poll);
     if attachments.is_empty() {
         return html! {};

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::nomination::shown_building;
 use yepiao_crypto::hash::Digest;
@@ -42,7 +42,7 @@ pub(super) fn describe_digest(name: &str, digest: &str) -> String {
 
 /// Renders a candidate's photo. If only other candidates have photos, the first character of the
 /// name is used as a placeholder.
-pub(super) fn render_portrait(candidate: &Candidate, photos: &PhotoUrls) -> Markup {
+pub(super) fn render_portrait(candidate: &Candidate, photos: &PhotoUrls) -> Html {
     html! {
         @if let Some(source) = candidate.photo.and_then(|digest| photos.get(&digest.to_string())) {
             img.face src=(source) alt="";
@@ -56,7 +56,7 @@ pub(super) fn render_portrait(candidate: &Candidate, photos: &PhotoUrls) -> Mark
 
 /// Renders a candidate's name. A suffix that distinguishes equal names gets its own line, so that
 /// it is not split.
-pub(super) fn render_label(label: &str) -> Markup {
+pub(super) fn render_label(label: &str) -> Html {
     let (name, suffix) = label.split_at(label.find('（').unwrap_or(label.len()));
     html! { (name) @if !suffix.is_empty() { small.addition { (suffix) } } }
 }
@@ -91,7 +91,7 @@ pub(crate) fn render_roll(
     voters: &[MaskedVoter],
     digest: Digest,
     scope: &[Part],
-) -> Markup {
+) -> Html {
     let homes = list_homes(voters);
     let buildings = homes.chunk_by(|(a, _), (b, _)| a.address.building == b.address.building);
     let (large, small): (Vec<&[HomeRow<'_>]>, Vec<_>) =
@@ -104,9 +104,9 @@ pub(crate) fn render_roll(
         @for homes in &large {
             (render_building(
                 frame,
-                &homes.first().map(
+                &homes.first().map_or_default(
                     |(unit, _)| building_label(&unit.address.building)
-                ).unwrap_or_default(),
+                ),
                 homes,
                 &totals_text,
                 digest
@@ -129,7 +129,7 @@ fn describe_roll_totals(voters: &[MaskedVoter], scope: &[Part]) -> String {
 }
 
 /// Renders the participation list in the order of the addresses.
-pub(super) fn render_participants(frame: &Frame, voters: &[MaskedVoter]) -> Markup {
+pub(super) fn render_participants(frame: &Frame, voters: &[MaskedVoter]) -> Html {
     let totals_text = format!("共 {} 位业主参加。", voters.len());
     render_participant_pages(frame, "参加名单", &list_homes(voters), &totals_text)
 }
@@ -139,7 +139,7 @@ pub(super) fn render_participants_in(
     frame: &Frame,
     voters: &[MaskedVoter],
     building: &str,
-) -> Markup {
+) -> Html {
     let homes = list_homes_in(voters, building);
     let title = format!("参加名单　{}", building_label(building));
     let totals_text =
@@ -157,7 +157,7 @@ fn render_participant_pages(
     title: &str,
     homes: &[HomeRow<'_>],
     totals_text: &str,
-) -> Markup {
+) -> Html {
     let pages = homes.chunks(ROWS_PER_TABLE.saturating_mul(2));
     let count = pages.len();
 
@@ -182,7 +182,7 @@ pub(super) fn render_roll_of(
     digest: Digest,
     scope: &[Part],
     building: &str,
-) -> Markup {
+) -> Html {
     let homes = list_homes_in(voters, building);
     let totals_text = describe_roll_totals(voters, scope);
     render_building(frame, &building_label(building), &homes, &totals_text, digest)
@@ -199,7 +199,7 @@ fn render_building(
     homes: &[HomeRow<'_>],
     totals_text: &str,
     digest: Digest,
-) -> Markup {
+) -> Html {
     let pages = homes.chunks(ROWS_PER_TABLE.saturating_mul(2));
     let count = pages.len();
     let area = sum_parts(homes.iter().filter(|(unit, _)| unit.counts).map(|(unit, _)| unit.area));
@@ -244,7 +244,7 @@ pub(super) const fn unit_use_label(purpose: UnitUse) -> &'static str {
     }
 }
 
-fn render_homes(homes: &[HomeRow<'_>]) -> Markup {
+fn render_homes(homes: &[HomeRow<'_>]) -> Html {
     html! {
         table {
             thead { tr { th { "房号" } th { "业主" } th { "面积㎡" } } }
@@ -268,7 +268,7 @@ fn render_homes(homes: &[HomeRow<'_>]) -> Markup {
 }
 
 /// Renders the full texts, each below its title. Renders nothing if there are none.
-pub(crate) fn render_texts(frame: &Frame, title: &str, texts: &[(String, String)]) -> Markup {
+pub(crate) fn render_texts(frame: &Frame, title: &str, texts: &[(String, String)]) -> Html {
     if texts.is_empty() {
         return html! {};
     }
@@ -288,12 +288,12 @@ pub(crate) fn render_candidates(
     election: &CommitteeItem,
     photos: &PhotoUrls,
     digest: Digest,
-) -> Markup {
+) -> Html {
     let needs_wide_cards = election.candidates.iter().any(|candidate| {
         candidate.resume.chars().chain(candidate.plans.chars()).count() > MAX_NARROW_TEXT_LEN
     });
 
-    let cards: Vec<Markup> = (1_u32..)
+    let cards: Vec<Html> = (1_u32..)
         .zip(election.candidates.iter().zip(election.labels()))
         .map(|(number, (candidate, label))| render_card(number, candidate, &label, photos))
         .collect();
@@ -319,7 +319,7 @@ pub(crate) fn render_candidates(
     })
 }
 
-fn render_card(number: u32, candidate: &Candidate, label: &str, photos: &PhotoUrls) -> Markup {
+fn render_card(number: u32, candidate: &Candidate, label: &str, photos: &PhotoUrls) -> Html {
     html! {
         article {
             header {
@@ -379,29 +379,30 @@ mod tests {
             .collect();
 
         let frame = Frame::example("#/roll", "扫码查自己家");
-        let roll = render_roll(&frame, &voters, Digest::of(b"roll"), &[]);
+        let roll = render_roll(&frame, &voters, Digest::of(b"roll"), &[]).into_string();
         let titles: Vec<&str> = roll
-            .0
             .split("<h1>业主名册　")
             .skip(1)
             .map(|rest| rest.split_once('<').unwrap().0)
             .collect();
 
         assert_eq!(titles, ["2栋", "2栋", "10栋", "其他楼栋"]);
-        assert_eq!(
-            (roll.0.matches("89.56").count(), roll.0.contains("<甲>")),
-            (voters.len(), false)
-        );
+        assert_eq!((roll.matches("89.56").count(), roll.contains("<甲>")), (voters.len(), false));
         assert!(
-            roll.0.contains(
+            roll.contains(
                 "全小区业主 69 人，计入表决的面积 6179.64 ㎡。本表 6 行，计入 537.36 ㎡。"
             )
         );
-        assert!(roll.0.contains("<td>10栋1单元101<"));
+        assert!(roll.contains("<td>10栋1单元101<"));
         snapshot::assert_snapshot(
             "roll.html",
-            &Document::new(&frame.letterhead, "业主名册", &[PAGE_NUMBER_STYLE, STYLE], roll)
-                .to_html(),
+            &Document::new(
+                &frame.letterhead,
+                "业主名册",
+                &[PAGE_NUMBER_STYLE, STYLE],
+                Html::from_already_escaped(roll),
+            )
+            .to_html(),
         );
     }
 }

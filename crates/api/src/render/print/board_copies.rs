@@ -3,7 +3,7 @@
 //! Only the main board gets the attachments. Every other board gets the notice, the rows of its own
 //! building, and the place of the full copy.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::notice::Part;
 use yepiao_election::roll::MaskedVoter;
 use yepiao_flows::voting::notices::{Annex, Board, Boards, ResultFigures};
@@ -26,7 +26,7 @@ pub(super) struct BoardCopies<'c> {
 
 impl BoardCopies<'_> {
     /// The pages are not numbered, because a board with pages 17 and 18 would look incomplete.
-    pub(super) fn to_document(&self, annex_pages: &Markup) -> Document {
+    pub(super) fn to_document(&self, annex_pages: &Html) -> Document {
         let voters = self.unpack_voters();
         let body = html! {
             (self.notice.render_with_note(None))
@@ -41,7 +41,7 @@ impl BoardCopies<'_> {
         Document::new(&self.notice.frame.letterhead, &self.notice.title, &styles, body)
     }
 
-    fn render_summary(&self, board: &Board) -> Markup {
+    fn render_summary(&self, board: &Board) -> Html {
         if self.annexes.is_empty() {
             return self.notice.render_with_note(None);
         }
@@ -66,7 +66,7 @@ impl BoardCopies<'_> {
         })
     }
 
-    fn render_poster(&self, result: &ResultFigures, note: &str) -> Markup {
+    fn render_poster(&self, result: &ResultFigures, note: &str) -> Html {
         let period = part_text(self.notice.text, Part::TimeWindow);
         let objections = part_text(self.notice.text, Part::Objections);
         let digest = describe_digest("公告", self.notice.digest.unwrap_or_default());
@@ -90,7 +90,7 @@ impl BoardCopies<'_> {
         voters.unwrap_or_default()
     }
 
-    fn render_own_rows(&self, voters: &[MaskedVoter], building: &str) -> Markup {
+    fn render_own_rows(&self, voters: &[MaskedVoter], building: &str) -> Html {
         let frame = self.annex_frame;
         let render = |annex: &Annex| match annex {
             Annex::Roll(_, digest) => {

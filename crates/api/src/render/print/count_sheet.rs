@@ -2,7 +2,7 @@
 //! totals on which two tellers agree, and has space for the signatures of as many tellers as the
 //! place requires. It uses no external resources.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::place::Tellers;
 use yepiao_election::paper::Serials;
 use yepiao_election::weight::{SquareMetres, Weight};
@@ -118,7 +118,7 @@ fn describe_required_tellers(Tellers { min, max }: Tellers) -> String {
     format!("按当地规定，计票人应有{number}。参加计票的每一位都请在下面签字。")
 }
 
-fn render_row(name: &str, weight: Weight) -> Markup {
+fn render_row(name: &str, weight: Weight) -> Html {
     html! { tr { td { (name) } td { (weight.people) } td { (SquareMetres(weight.area)) } } }
 }
 

@@ -4,7 +4,7 @@
 
 use std::collections::HashSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_election::package::Part;
@@ -24,7 +24,7 @@ use crate::render::print::{Document, PAGE_NUMBER_STYLE};
 
 pub(super) const STYLE: &str = include_str!("styles/doors.css");
 
-fn render_table(headings: &[&str], rows: impl Iterator<Item = Markup>) -> Markup {
+fn render_table(headings: &[&str], rows: impl Iterator<Item = Html>) -> Html {
     html! {
         table {
             thead {
@@ -39,7 +39,7 @@ fn format_time(calendar: &Calendar, at: Timestamp) -> String {
     let to_text = |(day, minutes): (_, i64)| {
         format!("{day} {:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60))
     };
-    calendar.end_at(at.as_millis()).map(to_text).unwrap_or_default()
+    calendar.end_at(at.as_millis()).map_or_default(to_text)
 }
 
 const fn outcome_label(outcome: Outcome) -> &'static str {
@@ -124,7 +124,7 @@ fn delivery_method_label(row: &RegisterRow) -> &'static str {
     }
 }
 
-fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Markup {
+fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Html {
     let visits = &row.household.visits;
     let is_notable = |visit: &&Visit| {
         visit.has_conflict || matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused)
@@ -151,7 +151,7 @@ fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Markup {
     }
 }
 
-fn render_register_row(calendar: &Calendar, row: &RegisterRow, has_slips: bool) -> Markup {
+fn render_register_row(calendar: &Calendar, row: &RegisterRow, has_slips: bool) -> Html {
     let RegisterRow { household: door, recipient, .. } = row;
     let voter = &door.summary;
     let paper = paper_ballot_delivery(row);
@@ -255,14 +255,14 @@ fn label_stairwell(unit: &UnitAddress) -> String {
 }
 
 /// Names a voter's other flats, below the one to which the ballot is delivered.
-pub(super) fn render_other_flats(units: &[UnitAddress]) -> Markup {
+pub(super) fn render_other_flats(units: &[UnitAddress]) -> Html {
     let labels: Vec<String> = units.iter().map(label_unit).collect();
     html! { @if !labels.is_empty() { small.others { "另有 " (labels.join("、")) } } }
 }
 
 /// Says where the ballot goes for a flat that gets none of its own.
 pub(super) fn describe_further_flat(flat: &Flat) -> String {
-    let main = flat.others.first().map(label_unit).unwrap_or_default();
+    let main = flat.others.first().map_or_default(label_unit);
     format!("和 {main} 合一张票，送到那一户")
 }
 
@@ -271,7 +271,7 @@ fn render_list_row(
     household: &Household,
     further: &FurtherFlats,
     has_slips: bool,
-) -> Markup {
+) -> Html {
     html! {
         td { (household.summary.unit.room) }
         td {
@@ -310,7 +310,7 @@ pub fn render_visit_lists(
     let is_reminder = !returned.is_empty();
 
     let render_stairwell = |households: &[&Household]| {
-        let Some(first) = households.first() else { return Markup::default() };
+        let Some(first) = households.first() else { return Html::default() };
         let unit = &first.summary.unit;
         let rows = households
             .iter()

@@ -4,7 +4,7 @@
 //! contains a QR code or signature lines, the issuer and date with space for the seal, and the
 //! digests.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::notice::draft::spoken;
@@ -39,7 +39,7 @@ pub struct Letterhead {
 }
 
 impl Letterhead {
-    pub(super) fn render(&self) -> Markup {
+    pub(super) fn render(&self) -> Html {
         html! {
             div.letterhead {
                 p.issuer.long[
@@ -96,9 +96,9 @@ pub(super) struct Sheet<'s> {
     /// The CSS classes of its content.
     pub(super) class: &'s str,
     pub(super) title: &'s str,
-    pub(super) body: Markup,
+    pub(super) body: Html,
     /// The end of the content, which stays on one page with the seal.
-    pub(super) ending: Markup,
+    pub(super) ending: Html,
     /// The title of each person who signs by hand.
     pub(super) signers: &'s [String],
     /// The small print at the very bottom, such as digests.
@@ -137,7 +137,7 @@ impl Frame {
         Self {
             letterhead: Letterhead { issuer: strip_rehearsal_mark(issuer), trial_mark },
             subject: String::new(),
-            date: calendar.date_at(at.as_millis()).map(spoken).unwrap_or_default(),
+            date: calendar.date_at(at.as_millis()).map_or_default(spoken),
             closing: Closing::Seal,
             qr: None,
             has_links: service.has_public_address(),
@@ -196,7 +196,7 @@ impl Frame {
         Self { date: date.to_owned(), ..self }
     }
 
-    pub(super) fn render(&self, sheet: &Sheet<'_>) -> Markup {
+    pub(super) fn render(&self, sheet: &Sheet<'_>) -> Html {
         let signature_lines = html! {
             @if !sheet.signers.is_empty() {
                 div.sign { @for signer in sheet.signers { p { (signer) "\n　　年　　月　　日" } } }
@@ -231,7 +231,7 @@ impl Frame {
         }
     }
 
-    fn render_signature(&self) -> Option<Markup> {
+    fn render_signature(&self) -> Option<Html> {
         let issuer = self.letterhead.issuer.as_str();
         let (body, relay_mark) =
             Enterer::split_remark(issuer).map_or((issuer, None), |(body, mark)| (body, Some(mark)));

@@ -54,7 +54,7 @@ mod table_cache;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 use ring::digest::{SHA256, digest};
 
 use crate::render::print::frame::Letterhead;
@@ -80,17 +80,23 @@ pub struct Document {
     title: String,
     style: String,
     /// The HTML of the pages.
-    pub body: Markup,
+    pub body: Html,
 }
 
 impl Document {
-    fn new(letterhead: &Letterhead, title: &str, styles: &[&str], body: Markup) -> Self {
+    fn new(letterhead: &Letterhead, title: &str, styles: &[&str], body: Html) -> Self {
         Self { title: title.to_owned(), style: join_styles(letterhead, styles), body }
     }
 
     /// Renders the complete HTML file.
     pub fn to_html(&self) -> String {
-        [&render_file_start(&self.title, &self.style), &self.body.0, FILE_END].concat()
+        self.render_file("")
+    }
+
+    fn render_file(&self, script: &str) -> String {
+        let start = Html::from_already_escaped(render_file_start(&self.title, &self.style));
+        let end = Html::from_already_escaped([script, FILE_END].concat());
+        html! { (start) (self.body) (end) }.into_string()
     }
 
     /// Returns the HTML file with a working print button, and its content security policy. The
@@ -104,8 +110,7 @@ impl Document {
              img-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"
         );
 
-        let start = render_file_start(&self.title, &self.style);
-        (format!("{start}{}<script>{PRINT_SCRIPT}</script>{FILE_END}", self.body.0), policy)
+        (self.render_file(&format!("<script>{PRINT_SCRIPT}</script>")), policy)
     }
 }
 
@@ -121,10 +126,10 @@ fn render_file_start(title: &str, style: &str) -> String {
             meta charset="utf-8";
             meta name="viewport" content="width=device-width,initial-scale=1";
             title { (title) }
-            style { (PreEscaped(style)) }
+            style { (Html::from_already_escaped(style.to_owned())) }
         }
     };
-    [DOCTYPE.0, "<html lang=\"zh-CN\">", &head.0, "<body>"].concat()
+    [&DOCTYPE.into_string(), "<html lang=\"zh-CN\">", &head.into_string(), "<body>"].concat()
 }
 
 /// The start of an HTML file with all styles, so that it can contain the body of any [`Document`].
@@ -149,8 +154,8 @@ fn heading(community: &str, title: &str) -> String {
 }
 
 /// A QR code; `None` if the text is too long.
-fn render_qr(text: &str) -> Option<Markup> {
-    qr::svg(text).map(|svg| PreEscaped(svg.as_str().to_owned()))
+fn render_qr(text: &str) -> Option<Html> {
+    qr::svg(text).map(|svg| Html::from_already_escaped(svg.as_str().to_owned()))
 }
 
 /// A QR code with a caption.
@@ -163,7 +168,7 @@ pub struct QrLink {
 }
 
 impl QrLink {
-    fn render(&self) -> Markup {
+    fn render(&self) -> Html {
         html! {
             @if let Some(code) = render_qr(&self.link) { div.scan { (code) p { (self.caption) } } }
         }

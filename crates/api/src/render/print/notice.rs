@@ -5,7 +5,7 @@
 //! pages use the same layout rules (`src/web/src/base/notice.ts`), and
 //! `tests/data/printed/notice_lines.json` checks that both produce the same lines.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_assembly::relay::Enterer;
 
@@ -165,7 +165,7 @@ pub(super) fn choose_font_size(lines: &[Line], used_height: usize) -> usize {
 }
 
 /// Renders a text so that phone numbers do not wrap at their hyphens.
-fn render_with_nowrap_numbers(text: &str) -> Markup {
+fn render_with_nowrap_numbers(text: &str) -> Html {
     let is_phone_char = |c: &char| c.is_ascii_digit() || *c == '-';
     let characters: Vec<char> = text.chars().collect();
     html! {
@@ -177,7 +177,7 @@ fn render_with_nowrap_numbers(text: &str) -> Markup {
     }
 }
 
-pub(super) fn render_lines(lines: &[Line]) -> Markup {
+pub(super) fn render_lines(lines: &[Line]) -> Html {
     html! {
         @for line in lines {
             @match line {
@@ -191,7 +191,7 @@ pub(super) fn render_lines(lines: &[Line]) -> Markup {
 
 impl NoticePage<'_> {
     /// The notice, followed by its attachments.
-    pub fn to_document(&self, annex_pages: &Markup) -> Document {
+    pub fn to_document(&self, annex_pages: &Html) -> Document {
         let body = html! {
             p.bar {
                 button id="print" type="button" hidden { "打印" }
@@ -211,12 +211,12 @@ impl NoticePage<'_> {
         )
     }
 
-    fn render(&self) -> Markup {
+    fn render(&self) -> Html {
         self.render_with_note(None)
     }
 
     /// Renders the notice with a last paragraph that is not part of its frozen text.
-    pub(super) fn render_with_note(&self, note: Option<&str>) -> Markup {
+    pub(super) fn render_with_note(&self, note: Option<&str>) -> Html {
         let issuer = part_text(self.text, Part::Signature);
         let mut lines = build_lines(self.text);
         lines.extend(note.map(|note| Line::Text(format!("（{note}）"))));
@@ -388,10 +388,10 @@ mod tests {
             page.render()
         };
 
-        let body = html! { @for paragraphs in [1, 2, 3, 4, 5, 7, 9, 12] { (draw(paragraphs)) } };
+        let body = html! { @for paragraphs in [1, 2, 3, 4, 5, 7, 9, 12] { (draw(paragraphs)) } }
+            .into_string();
         assert!(
-            !body.0.contains("<中央>")
-                && body.0.contains("<span class=\"keep\">0431-88880000</span>")
+            !body.contains("<中央>") && body.contains("<span class=\"keep\">0431-88880000</span>")
         );
         snapshot::assert_snapshot(
             "notices.html",
@@ -399,7 +399,7 @@ mod tests {
                 &frame.letterhead,
                 "公告",
                 &[PAGE_NUMBER_STYLE, STYLE, annexes::STYLE],
-                body,
+                Html::from_already_escaped(body),
             )
             .to_html(),
         );

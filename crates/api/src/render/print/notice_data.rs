@@ -3,7 +3,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::notice::{Kind, Part};
 use yepiao_flows::voting::nominations;
 use yepiao_flows::voting::notices::{self, Annex, Audience, Boards, Notice};
@@ -157,7 +157,7 @@ fn render_annexes(
     listed: &[Annex],
     reader: Audience,
     frame: &Frame,
-) -> Result<Markup, Error> {
+) -> Result<Html, Error> {
     let mut pages = Vec::new();
     // Explain why the attachment is missing, because the notice still refers to it.
     if listed.is_empty()

@@ -1,7 +1,7 @@
 //! Prints offers, both as a comparison table attached to the notice (方案对比表) and as one-line
 //! summaries on the ballot.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::fund::Yuan;
 use yepiao_election::package::{AgendaItem, ChoiceItem, Offer};
 
@@ -15,7 +15,7 @@ const MAX_BRIEF_CELL_LEN: usize = 20;
 const MAX_BRIEF_COLUMNS: usize = 3;
 
 /// Renders a sheet for each choice among the items.
-pub(super) fn render_comparisons(frame: &Frame, items: &[AgendaItem]) -> Markup {
+pub(super) fn render_comparisons(frame: &Frame, items: &[AgendaItem]) -> Html {
     let render_sheet = |number: u32, choice: &ChoiceItem| {
         let numbered: Vec<_> = (1_u32..).zip(&choice.offers).collect();
         let body = html! {
@@ -48,7 +48,7 @@ fn count_per_table(offers: usize) -> usize {
     offers.div_ceil(offers.div_ceil(MAX_OFFERS_PER_TABLE).max(1)).max(1)
 }
 
-fn render_table(choice: &ChoiceItem, offers: &[(u32, &Offer)]) -> Markup {
+fn render_table(choice: &ChoiceItem, offers: &[(u32, &Offer)]) -> Html {
     html! {
         table {
             thead {
@@ -159,15 +159,20 @@ pub(super) mod tests {
         priced.offers[0].amount = Some(8_650_000);
         let items = [build_choice(2), priced, build_choice(9)].map(AgendaItem::Choice);
 
-        let body = render_comparisons(frame, &items);
+        let body = render_comparisons(frame, &items).into_string();
         assert_eq!(
-            ["<table>", "86,500.00 元", "9. 康乐", "<绿园>"]
-                .map(|text| body.0.matches(text).count()),
+            ["<table>", "86,500.00 元", "9. 康乐", "<绿园>"].map(|text| body.matches(text).count()),
             [6, 1, 1, 0]
         );
         snapshot::assert_snapshot(
             "offers.html",
-            &Document::new(&frame.letterhead, "方案对比表", &[annexes::STYLE], body).to_html(),
+            &Document::new(
+                &frame.letterhead,
+                "方案对比表",
+                &[annexes::STYLE],
+                Html::from_already_escaped(body),
+            )
+            .to_html(),
         );
     }
 }

@@ -1,7 +1,7 @@
 //! The sheets of a petition (联名): the form that goes from door to door, and the table of its
 //! signatures.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::duties::{Measure, Threshold};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_election::weight::{SquareMetres, Weight};
@@ -74,7 +74,7 @@ fn build_frame(ctx: &Context<'_>, service: &Service, community: &Community) -> F
     Frame::new(service, community, &format!("{}联名发起人", community.name), ctx.now).without_seal()
 }
 
-fn render_demand(petition: &Petition) -> Markup {
+fn render_demand(petition: &Petition) -> Html {
     html! {
         h2 { "我们" (petition.row.kind.title()) "。" }
         p { (petition.list.content.text) }

@@ -1,7 +1,7 @@
 //! Scans and photos in the printable version of the filing bundle. They are linked, because
 //! embedding them would more than double the bundle's size.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::render::print::frame::{Closing, Frame, Sheet};
 
@@ -23,7 +23,7 @@ pub fn render(
     title: &str,
     size: PictureSize,
     pictures: &[(String, String)],
-) -> Markup {
+) -> Html {
     if pictures.is_empty() {
         return html! {};
     }

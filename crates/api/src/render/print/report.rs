@@ -1,6 +1,6 @@
 //! A report made of paragraphs and tables. It is rendered as A4 pages or as a spreadsheet.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use rust_xlsxwriter::XlsxError;
 use yepiao_assembly::fund::Yuan;
 use yepiao_election::language::Language;
@@ -158,7 +158,7 @@ impl Report {
     }
 }
 
-fn render_block(block: &Block, calendar: &Calendar) -> Markup {
+fn render_block(block: &Block, calendar: &Calendar) -> Html {
     match block {
         Block::Heading(text) => html! { h2 { (text) } },
         Block::Text(text) => html! { p { (text) } },
@@ -178,7 +178,7 @@ fn render_block(block: &Block, calendar: &Calendar) -> Markup {
     }
 }
 
-fn render_table(table: &Table, calendar: &Calendar) -> Markup {
+fn render_table(table: &Table, calendar: &Calendar) -> Html {
     let (headings, rows) = table;
 
     html! {
@@ -191,7 +191,7 @@ fn render_table(table: &Table, calendar: &Calendar) -> Markup {
     }
 }
 
-fn render_cell(cell: &Cell, calendar: &Calendar) -> Markup {
+fn render_cell(cell: &Cell, calendar: &Calendar) -> Html {
     match cell {
         Cell::Empty => html! { td {} },
         Cell::Text(share) if share.ends_with('%') => html! { td.n { (share) } },
@@ -201,7 +201,7 @@ fn render_cell(cell: &Cell, calendar: &Calendar) -> Markup {
         Cell::Area(area) => html! { td.n { (SquareMetres(*area)) } },
         Cell::Money(fen) => html! { td.n { (Yuan(*fen)) } },
         Cell::Time(at) => {
-            html! { td { (calendar.end_in_words(at.as_millis()).map(|[zh, _]| zh).unwrap_or_default()) } }
+            html! { td { (calendar.end_in_words(at.as_millis()).map_or_default(|[zh, _]| zh)) } }
         }
     }
 }

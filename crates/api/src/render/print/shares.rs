@@ -1,7 +1,7 @@
 //! Renders the table of cost shares (分摊表), on paper or as a spreadsheet. It lists flats without
 //! owners' names, because it is posted publicly.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use rust_xlsxwriter::XlsxError;
 use yepiao_assembly::fund::{Cost, Yuan};
 use yepiao_assembly::list::table::label_unit;
@@ -26,17 +26,17 @@ fn cost_label(cost: &Cost) -> String {
 }
 
 /// Renders the pages of each cost in turn.
-pub(crate) fn render_shares(frame: &Frame, table: &ShareTable) -> Markup {
+pub(crate) fn render_shares(frame: &Frame, table: &ShareTable) -> Html {
     render_pages(frame, table, &table.units.iter().collect::<Vec<_>>())
 }
 
 /// Like [`render_shares`], but lists only one building's units.
-pub(super) fn render_shares_in(frame: &Frame, table: &ShareTable, building: &str) -> Markup {
+pub(super) fn render_shares_in(frame: &Frame, table: &ShareTable, building: &str) -> Html {
     let units = table.units.iter().filter(|unit| unit.address.building == building);
     render_pages(frame, table, &units.collect::<Vec<_>>())
 }
 
-fn render_pages(frame: &Frame, table: &ShareTable, units: &[&UnitShares]) -> Markup {
+fn render_pages(frame: &Frame, table: &ShareTable, units: &[&UnitShares]) -> Html {
     let pages = units.chunks(ROWS_PER_TABLE.saturating_sub(INTRODUCTION_ROWS).saturating_mul(2));
     let count = pages.len();
     let sum_name = if table.is_final_sum { "结算金额" } else { "金额" };
@@ -73,7 +73,7 @@ fn render_pages(frame: &Frame, table: &ShareTable, units: &[&UnitShares]) -> Mar
     }
 }
 
-fn render_units(units: &[&UnitShares], column: usize) -> Markup {
+fn render_units(units: &[&UnitShares], column: usize) -> Html {
     html! {
         table {
             thead { tr { th { "房号" } th { "分摊（元）" } th { "面积㎡" } } }

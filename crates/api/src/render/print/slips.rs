@@ -11,7 +11,7 @@
 
 use std::io;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use zeroize::Zeroizing;
@@ -127,7 +127,7 @@ impl Header {
     /// Returns the help text: whom voters can contact if they do not vote by phone, and where the
     /// ballot boxes are.
     fn help_text(&self) -> String {
-        let hours = self.hours.as_ref().map(|hours| format!("（{hours}）")).unwrap_or_default();
+        let hours = self.hours.as_ref().map_or_default(|hours| format!("（{hours}）"));
         let contact_text = self.contact.as_ref().map_or_else(
             || "请联系工作人员。".to_owned(),
             |contact| format!("请找 {contact}{hours}。"),
@@ -141,7 +141,7 @@ impl Header {
 
     /// Renders a slip; `None` if the link is too long for a QR code. The help text gets a new line
     /// so that the phone number fits.
-    fn render_slip(&self, slip: &SlipData) -> Option<Markup> {
+    fn render_slip(&self, slip: &SlipData) -> Option<Html> {
         let link_qr = render_qr(&slip.link)?;
         let serial_qr = render_qr(&slip.serial)?;
 
@@ -281,7 +281,7 @@ impl SlipDocument {
             (!batch.is_empty()).then(|| {
                 let chunk = batch
                     .iter()
-                    .map(|slip| head.render_slip(slip).map(Markup::into_string))
+                    .map(|slip| head.render_slip(slip).map(Html::into_string))
                     .collect::<Option<String>>();
                 chunk.ok_or_else(|| io::Error::other("a link that is too long for a code"))
             })

@@ -10,7 +10,7 @@ use std::convert::Infallible;
 use std::fmt::Debug;
 use std::sync::{Arc, Weak};
 
-use maud::Markup;
+use maud::Html;
 use yepiao_flows::base::cache::Cached;
 use yepiao_flows::voting::notices::Audience;
 
@@ -18,7 +18,8 @@ use crate::render::print::frame::Frame;
 use crate::state::service::Service;
 
 struct TablePages {
-    pages: Markup,
+    pages: Html,
+    bytes: usize,
     /// The key contains the table's address. This keeps another table from getting the same address,
     /// without keeping the rows in memory.
     _table: Weak<dyn Any + Send + Sync>,
@@ -26,7 +27,7 @@ struct TablePages {
 
 impl Cached for TablePages {
     fn size_in_bytes(&self) -> usize {
-        self.pages.0.capacity()
+        self.bytes
     }
 }
 
@@ -43,8 +44,8 @@ impl TableCache<'_> {
         &self,
         table: &Arc<T>,
         details: &D,
-        render: fn(&Frame, &T, &D) -> Markup,
-    ) -> Markup {
+        render: fn(&Frame, &T, &D) -> Html,
+    ) -> Html {
         let Self { service, reader, frame } = *self;
         // Staff get a newly loaded roll each time, so nobody could use its pages again.
         if reader != Audience::Public {
@@ -54,10 +55,12 @@ impl TableCache<'_> {
         let key = format!("{:p} {frame:?} {details:?}", Arc::as_ptr(table));
         let Ok(cached) = service.caches().memory.get_or_load(&key, || {
             service.metrics().record_load("notice_table");
-            let mut pages = render(frame, table, details);
-            pages.0.shrink_to_fit();
+            let mut pages = render(frame, table, details).into_string();
+            pages.shrink_to_fit();
 
-            Ok::<_, Infallible>(TablePages { pages, _table: Arc::<T>::downgrade(table) })
+            let bytes = pages.capacity();
+            let pages = Html::from_already_escaped(pages);
+            Ok::<_, Infallible>(TablePages { pages, bytes, _table: Arc::<T>::downgrade(table) })
         });
         cached.pages.clone()
     }

@@ -6,7 +6,7 @@
 
 pub mod privacy;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_election::language::{Language, Text};
 
 /// The ministry's ICP register. Article 13 of 非经营性互联网信息服务备案管理办法 requires the ICP number to be
@@ -75,7 +75,7 @@ impl Site {
     }
 
     /// Links open a new tab, so that nobody loses what they have typed or chosen.
-    fn render_footer(&self, language: Language, help_path: &str) -> Markup {
+    fn render_footer(&self, language: Language, help_path: &str) -> Html {
         let filings = [
             self.icp.as_ref().map(|number| (number, ICP_REGISTER.to_owned())),
             self.police_number

@@ -5,7 +5,7 @@
 //! and how people can exercise their rights. It must be public and easy to read and save, so it is
 //! plain HTML. The data categories and retention periods come from the table that controls erasure.
 
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Html, html};
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::base::expiry::ERASURE_NOTICE_DAYS;
 use yepiao_flows::upkeep::retention::table::{DATA_KINDS, DataKind};
@@ -245,7 +245,7 @@ pub fn render(site: &Site, recipients: Recipients, language: Language) -> String
     page.into_string()
 }
 
-fn render_kind(kind: &DataKind, language: Language) -> Markup {
+fn render_kind(kind: &DataKind, language: Language) -> Html {
     html! {
         div.kind {
             h3 { (language.select(kind.description)) }

@@ -330,9 +330,7 @@ impl Draft {
 
         let text = match (cell.kind, area(&cell.text)) {
             // `1/2` became the second of January.
-            _ if date.is_some() => {
-                date.map(|(part, whole)| format!("{part}/{whole}")).unwrap_or_default()
-            }
+            _ if date.is_some() => date.map_or_default(|(part, whole)| format!("{part}/{whole}")),
             // Spreadsheets store percentages as fractions.
             (Kind::Number, Area::Known { centi, as_written: true }) if centi <= 100 => {
                 format!("{centi}%")

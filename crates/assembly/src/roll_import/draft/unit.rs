@@ -164,8 +164,7 @@ impl Draft {
         let named = source
             .into_iter()
             .find_map(|field| part::split(&cells.text(field)))
-            .map(|(part, _)| part)
-            .unwrap_or_default();
+            .map_or_default(|(part, _)| part);
         let continues_above =
             matches!(written(Repair::FilledDown), Some(Field::Building | Field::Room))
                 || (has_column && cells.habits.part_once);

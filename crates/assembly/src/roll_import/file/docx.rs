@@ -29,7 +29,7 @@ const MIN_COLUMN_WIDTH: u32 = 170;
 /// Reads a document whose size [`super::parts::select`] has checked.
 pub(super) fn read(bytes: &[u8], budget: Budget, unread: Unread) -> Result<Book, ImportRefusal> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| ImportRefusal::Damaged)?;
-    let styles = archive.by_name(STYLES_PART).map(read_styles).unwrap_or_default();
+    let styles = archive.by_name(STYLES_PART).map_or_default(read_styles);
     let part = archive.by_name(MAIN_PART).map_err(|_| ImportRefusal::Unknown)?;
     let mut reader = Reader::from_reader(BufReader::new(part));
     reader.config_mut().expand_empty_elements = true;

@@ -138,7 +138,7 @@ impl Page {
     }
 
     fn appearance(&self) -> Appearance {
-        self.open_elements.last().map(|(_, appearance)| *appearance).unwrap_or_default()
+        self.open_elements.last().map_or_default(|(_, appearance)| *appearance)
     }
 
     fn start_element(&mut self) -> Result<(), ImportRefusal> {

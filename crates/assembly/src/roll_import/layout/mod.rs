@@ -223,7 +223,7 @@ impl Layout {
 
     /// The lines below the headings.
     pub(super) fn lines<'a>(&'a self, book: &'a Book) -> &'a [Line] {
-        book.sheets.get(self.position).map(|sheet| self.lines.of(sheet)).unwrap_or_default()
+        book.sheets.get(self.position).map_or_default(|sheet| self.lines.of(sheet))
     }
 }
 

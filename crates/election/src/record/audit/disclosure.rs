@@ -212,7 +212,7 @@ impl AuditedRecord {
             }
         };
         let subject = Subject {
-            decision: Some(&decision).filter(|_| self.report.is_valid())?,
+            decision: self.report.is_valid().then_some(&decision)?,
             ranking: self.ranking?,
             strikes: &self.strikes,
             rulings: &self.rulings,
@@ -246,7 +246,7 @@ impl AuditedRecord {
     /// Returns the facts that the record proves, and the latest that it has a signature for.
     fn collect_facts(&self) -> (Facts, Option<Facts>) {
         let mut proven = self.proven_facts.clone();
-        proven.add(Doubt::Lost, self.lost_votes.map(|lost| lost.uncounted).unwrap_or_default());
+        proven.add(Doubt::Lost, self.lost_votes.map_or_default(|lost| lost.uncounted));
         // A period that was shortened stays shortened, whatever the service states afterwards.
         proven.periods.extend(self.logged_facts.iter().flat_map(|facts| facts.periods.clone()));
 

@@ -585,8 +585,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         let ballots_by_level = history
             .as_ref()
-            .map(|history| super::remarks::count_ballots_by_level(history, &lines))
-            .unwrap_or_default();
+            .map_or_default(|history| super::remarks::count_ballots_by_level(history, &lines));
         let remarks = match (&history, &setup.rules) {
             // The remarks depend on the rule set.
             (Some(history), Some(rules)) => Remarks::of(&RecordFacts {

@@ -40,7 +40,7 @@ pub(crate) fn list_own_seats<'t>(
         return Ok(linked.into_iter().collect());
     }
 
-    let account_name = account::by_id(ctx.conn, account)?.map(|row| row.name).unwrap_or_default();
+    let account_name = account::by_id(ctx.conn, account)?.map_or_default(|row| row.name);
     let is_namesake = |member: &Member| {
         name::is_same(&member.name, &account_name)
             || member.former_namesakes.iter().any(|id| id == account.as_str())

@@ -68,7 +68,7 @@ fn adjustment_error(fault: &AdjustFault, base_rules: &str, changes: &[Adjustment
 /// Explains which values the statute allows for a rule, and cites the source.
 fn explain_statute(base_rules: &str, key: &str) -> Text<String> {
     let rule = cited(base_rules).into_iter().flatten().find(|rule| rule.key == key);
-    let (value, source) = rule.map(|rule| (rule.value, rule.source)).unwrap_or_default();
+    let (value, source) = rule.map_or_default(|rule| (rule.value, rule.source));
     let number = value.get("count").unwrap_or(&value);
 
     let (chinese, english) = match Latitude::new(key) {

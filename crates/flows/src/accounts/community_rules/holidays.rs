@@ -158,8 +158,7 @@ pub fn load_known_years(ctx: &mut Context<'_>) -> Result<KnownYears> {
     let known = read_calendar(&load_region_rules(ctx.conn, ctx.holidays, "national")?)?.years;
     let missing = (this_year..i16::MAX).find(|year| !known.contains(year)).unwrap_or(i16::MAX);
 
-    let mut entered =
-        load_entered(ctx.conn, ctx.holidays)?.map(|(years, _)| years).unwrap_or_default();
+    let mut entered = load_entered(ctx.conn, ctx.holidays)?.map_or_default(|(years, _)| years);
     entered.retain(|(year, _)| *year >= this_year);
     Ok(KnownYears { missing, is_due: is_near(missing, 11, ctx.now), entered })
 }

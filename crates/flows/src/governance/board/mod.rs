@@ -301,8 +301,7 @@ pub fn find_annex(
     let PostedEntry { row, content, .. } = load_entry(ctx, community, id)?;
     let annexes_of_entry = content
         .filter(|_| row.state == EntryState::Posted)
-        .map(|content| content.annexes)
-        .unwrap_or_default();
+        .map_or_default(|content| content.annexes);
     let annex = annexes_of_entry
         .into_iter()
         .find(|annex| annex.sha256.to_string() == digest)
@@ -338,7 +337,7 @@ pub(crate) fn list_attachment_digests(
         board::list(ctx.conn, community)?.into_iter().filter(|row| row.state == EntryState::Posted)
     {
         let annexes_of_entry =
-            find_content(ctx, &row.id)?.map(|content| content.annexes).unwrap_or_default();
+            find_content(ctx, &row.id)?.map_or_default(|content| content.annexes);
         digests.extend(annexes_of_entry.iter().map(|annex| annex.sha256.to_string()));
     }
     Ok(digests)

@@ -43,11 +43,7 @@ impl Comment {
     fn from_row(row: CommentRow) -> Result<Self> {
         let answer: Option<CommentAnswer> =
             row.answer.as_deref().map(|text| column::from_json(ANSWER_COLUMN, text)).transpose()?;
-        Ok(Self {
-            row,
-            text: answer.as_ref().map(|answer| answer.text.clone()).unwrap_or_default(),
-            answer,
-        })
+        Ok(Self { row, text: answer.as_ref().map_or_default(|answer| answer.text.clone()), answer })
     }
 }
 

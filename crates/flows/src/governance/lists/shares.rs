@@ -216,7 +216,7 @@ pub fn list_agreed_shares(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec
 
     let amounts = split(summary.amount, &payers);
     let to_share = |(payer, amount): (Payer, u64)| {
-        let name = names.get(&payer.unit).map(|names| names.join("、")).unwrap_or_default();
+        let name = names.get(&payer.unit).map_or_default(|names| names.join("、"));
         AgreedShare { payer, name, amount }
     };
     Ok(payers.into_iter().zip(amounts).map(to_share).collect())

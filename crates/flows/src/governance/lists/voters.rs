@@ -143,8 +143,7 @@ impl Electorate {
                 is_owner_unknown: rolls::unknown::find_unit(roll, voter).is_some(),
                 masked_name: people
                     .first()
-                    .map(|holder| masked_name(&holder.name, holder.kind()))
-                    .unwrap_or_default(),
+                    .map_or_default(|holder| masked_name(&holder.name, holder.kind())),
                 holders: keys.into_iter().cloned().collect(),
                 area: voter.area,
             });

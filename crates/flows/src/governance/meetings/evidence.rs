@@ -89,10 +89,8 @@ pub fn pack_and_log_access(
         .ok_or(Refusal::MeetingState)?;
 
     let mut files = evidence::load_board_files(ctx, community, entry)?;
-    let digests_in_notice = board::load_entry(ctx, community, entry)?
-        .content
-        .map(|content| content.names)
-        .unwrap_or_default();
+    let digests_in_notice =
+        board::load_entry(ctx, community, entry)?.content.map_or_default(|content| content.names);
     if !digests_in_notice.is_empty() {
         files.attachments.push((
             "minutes.json".to_owned(),

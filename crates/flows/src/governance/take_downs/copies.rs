@@ -90,7 +90,7 @@ pub(super) fn list_page(
 
 /// Returns an account's name, or an empty string if the account no longer exists.
 pub fn load_name(ctx: &mut Context<'_>, account: &AccountId) -> Result<String> {
-    Ok(account::by_id(ctx.conn, account)?.map(|account| account.name).unwrap_or_default())
+    Ok(account::by_id(ctx.conn, account)?.map_or_default(|account| account.name))
 }
 
 /// Opens a copy for a supervisor, and records the access.

@@ -163,11 +163,8 @@ pub(super) fn apply_withdrawal(
         .find(|event| event.id == id)
         .cloned()
         .ok_or(Refusal::EventStands)?;
-    let name = stored_term
-        .term
-        .find_member(&event.member)
-        .map(|member| member.name.clone())
-        .unwrap_or_default();
+    let name =
+        stored_term.term.find_member(&event.member).map_or_default(|member| member.name.clone());
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
 
     if !event.kind.is_departure() {

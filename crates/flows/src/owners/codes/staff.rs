@@ -108,7 +108,7 @@ fn find_group(ctx: &mut Context<'_>, id: &AccountId) -> Result<Group> {
             .into_iter()
             .map(|row| row.community_id)
             .chain(company_staff::list_communities(ctx.conn, id)?);
-        ("staff", communities.next().map(String::from).unwrap_or_default(), Share::SignIn)
+        ("staff", communities.next().map_or_default(String::from), Share::SignIn)
     };
 
     let key = ctx.vault.keyed_digest("staff_code_group", &[kind, scope_id.as_str()]);

@@ -136,7 +136,7 @@ impl<'c> Batch<'c> {
         outcome.has_edited_numbers |= record.phones != own.phones;
 
         let load_predecessor =
-            |arrival: &Arrival| arrival.predecessor().map(|key| self.get(key)).unwrap_or_default();
+            |arrival: &Arrival| arrival.predecessor().map_or_default(|key| self.get(key));
         let mut earlier: Vec<Record> = update.arrivals.iter().map(load_predecessor).collect();
         let departed = own.old_number().filter(|_| update.has_left);
         // A new holder has no history, so only their predecessors are compared.

@@ -216,7 +216,7 @@ fn keep_corrections(
         let key = current.address.sort_key();
         let Some(unit) = unmatched.remove(&key) else { return };
 
-        let edits = edits.get(&key).map(Vec::as_slice).unwrap_or_default();
+        let edits = edits.get(&key).map_or_default(Vec::as_slice);
         let mut lags = Vec::new();
         if omits_names(unit, &current, vacated) {
             keep_names(&mut unit.content, &current.content);

@@ -41,7 +41,7 @@ impl Registration {
     }
 
     fn owners_before(&self) -> &[Owner] {
-        self.before.as_ref().map(|before| before.owners.as_slice()).unwrap_or_default()
+        self.before.as_ref().map_or_default(|before| before.owners.as_slice())
     }
 
     /// One registration can name several owners.

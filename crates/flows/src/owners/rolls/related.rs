@@ -34,7 +34,7 @@ pub(super) fn load(
     search.add_rows(ctx.vault, Vec::from_iter(row))?;
     let old = search.units.values().next().cloned();
 
-    for holder in new.map(|new| new.list_holder_keys(ctx.vault, community)).unwrap_or_default() {
+    for holder in new.map_or_default(|new| new.list_holder_keys(ctx.vault, community)) {
         let key = derive_voter_key(ctx.vault, &[&holder]);
         search.add_one(ctx, &key, &place)?;
     }

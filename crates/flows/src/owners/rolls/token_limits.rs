@@ -206,7 +206,7 @@ fn refuse_any<'f>(
     flats: impl Iterator<Item = (&'f UnitAddress, Option<&'static str>)>,
 ) -> Result<()> {
     let to_invalid_field = |(flat, field): (&UnitAddress, Option<&str>)| {
-        let suffix = field.map(|field| format!(" ({field})")).unwrap_or_default();
+        let suffix = field.map_or_default(|field| format!(" ({field})"));
         InvalidField {
             pointer: String::new(),
             code: refusal.describe().code,

@@ -70,7 +70,7 @@ pub(crate) fn list_renamed(
         let old = old_contents.remove(&address);
         let before = old.as_ref().map(UnitContent::list_voting_names);
         let after = content.list_voting_names();
-        let namesakes = old.map(|old| list_namesakes(&old, &content)).unwrap_or_default();
+        let namesakes = old.map_or_default(|old| list_namesakes(&old, &content));
 
         if before.as_ref() != Some(&after) || !namesakes.is_empty() {
             renamed.insert(address, Renaming { before, after, namesakes });

@@ -281,7 +281,7 @@ pub fn begin(
         revote,
         cast_refusal,
         paper_requested,
-        shares: poll.shares.as_ref().map(|table| table.list_by_voter(number)).unwrap_or_default(),
+        shares: poll.shares.as_ref().map_or_default(|table| table.list_by_voter(number)),
     })
 }
 

@@ -88,7 +88,7 @@ pub fn check_signature(field: &'static str, path: &str) -> Result<(), Refusal> {
 fn has_stroke(subpath: &str) -> bool {
     let numbers: Vec<u32> =
         subpath.split(['L', ' ']).filter_map(|number| number.parse().ok()).collect();
-    let mut points = numbers.chunks_exact(2);
+    let mut points = numbers.as_chunks::<2>().0.iter();
     points.next().is_some_and(|first| points.any(|point| point != first))
 }
 

@@ -206,7 +206,7 @@ pub fn list_missing_steps(
 
 /// The latest version of the minutes.
 pub fn read_minutes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Minutes> {
-    Ok(memos::list(ctx, poll)?.pop().map(|memo| memo.content).unwrap_or_default())
+    Ok(memos::list(ctx, poll)?.pop().map_or_default(|memo| memo.content))
 }
 
 /// The version of the minutes, which is 1 until they are first saved.

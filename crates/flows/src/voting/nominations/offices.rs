@@ -100,8 +100,7 @@ fn list_seat_accounts(
     people: &[RollPerson],
 ) -> Result<Vec<AccountId>> {
     let mut members = committee::find_current(ctx, community)?
-        .map(|stored_term| stored_term.term.members)
-        .unwrap_or_default();
+        .map_or_default(|stored_term| stored_term.term.members);
     members.retain(|member| people.iter().any(|person| person.is_member(ctx, community, member)));
     Ok(members.into_iter().filter_map(|member| member.account).map(AccountId::new).collect())
 }

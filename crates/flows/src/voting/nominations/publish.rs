@@ -286,8 +286,7 @@ pub fn list(ctx: &mut Context<'_>, id: &PollId) -> Result<PublishedList> {
     let order = candidate_order::find(ctx.conn, id)?
         .or_inconsistent(id, "has published candidates but no ballot order")?;
     let undecided = column::from_json("candidate_orders.undecided", &order.undecided)?;
-    let candidates =
-        poll.election().map(|election| election.candidates.clone()).unwrap_or_default();
+    let candidates = poll.election().map_or_default(|election| election.candidates.clone());
 
     Ok(PublishedList {
         publication,

@@ -87,7 +87,7 @@ pub(super) fn collect_prefill(
         Kind::Meeting => {
             if let Some(first_round) = &poll.follows {
                 prefill.first_round =
-                    poll::by_id(ctx.conn, first_round)?.map(|row| row.title).unwrap_or_default();
+                    poll::by_id(ctx.conn, first_round)?.map_or_default(|row| row.title);
             } else if let Some(last) = &poll.origin.previous_poll_id {
                 let last = polls::load(ctx, access, last)?;
                 let numbers = repeat::list_repeated_numbers(ctx, &last, poll)?;

@@ -81,7 +81,7 @@ fn load_corrected_notice(
     let row =
         rows::by_digest(ctx.conn, &digest.to_string())?.filter(|row| row.poll_id == poll.row.id);
     let notice = Notice::from_row(ctx, row.ok_or(Refusal::NoSuchNotice)?)?;
-    let title = notice.text.parts.first().map(|part| part.text.clone()).unwrap_or_default();
+    let title = notice.text.parts.first().map_or_default(|part| part.text.clone());
     let frozen_at = notice.row.frozen_at.unwrap_or(ctx.now);
     let day = poll.rules.rules().calendar.value.date_at(frozen_at.as_millis());
     Ok((title, day.or_internal("a time that is no date")?))

@@ -260,7 +260,7 @@ impl Poll {
 
     /// The posting status of the notice for the current period.
     pub fn notices(&self) -> NoticeRecords {
-        self.notice.as_ref().map(CurrentNotice::to_notice_records).unwrap_or_default()
+        self.notice.as_ref().map_or_default(CurrentNotice::to_notice_records)
     }
 
     /// Whether `period` is the current legal period and its notice is not yet posted in all places.

@@ -59,8 +59,8 @@ pub(super) fn check_new_scope(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> 
     let roll = rolls::load_part(ctx, community, &version.id, &poll.scope)?;
     let Some(position) = find_empty_part(&poll.scope, &roll) else { return Ok(()) };
 
-    let label = poll.scope.get(position).map(Part::label).unwrap_or_default();
-    let label_en = poll.scope.get(position).map(english_part).unwrap_or_default();
+    let label = poll.scope.get(position).map_or_default(Part::label);
+    let label_en = poll.scope.get(position).map_or_default(english_part);
     let messages = [
         format!("名册上的“{label}”没有有表决权的房屋；请照名册上的写法选楼栋和单元"),
         format!(

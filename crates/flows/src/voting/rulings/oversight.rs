@@ -124,9 +124,7 @@ pub(super) fn list_locked_out_supervisors(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<BTreeSet<AccountId>> {
-    Ok(LockOuts::find_current(ctx, poll)?
-        .map(|lock_outs| lock_outs.supervisors)
-        .unwrap_or_default())
+    Ok(LockOuts::find_current(ctx, poll)?.map_or_default(|lock_outs| lock_outs.supervisors))
 }
 
 /// Lists the objections that the chair rejected alone, and that no ruling has dealt with since.

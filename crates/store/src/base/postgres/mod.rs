@@ -22,6 +22,7 @@ use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
 pub use self::certificate::read_validity;
 pub use self::dump::{DumpError, dump_to};
+pub use self::tls::tls_provider;
 use self::tunnel::{Encryption, Tunnel, TunnelError};
 use self::url::{PostgresUrl, Server, SslMode};
 use crate::{Connection, Result, StoreError};

@@ -9,8 +9,8 @@ use std::sync::Arc;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use rustls::crypto::{
-    WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature,
-    verify_tls13_signature_with_raw_key,
+    CryptoProvider, WebPkiSupportedAlgorithms, ring, verify_tls12_signature,
+    verify_tls13_signature, verify_tls13_signature_with_raw_key,
 };
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
@@ -40,8 +40,14 @@ pub(super) async fn connect(
         .map_err(|error| format!("TLS: {error}"))
 }
 
+/// The cryptography of every TLS connection that Yepiao makes.
+#[expect(deprecated, reason = "the post-quantum provider is a second cryptography library in C")]
+pub fn tls_provider() -> CryptoProvider {
+    ring::default_provider()
+}
+
 fn config(url: &PostgresUrl) -> Result<ClientConfig, String> {
-    let provider = ring::default_provider();
+    let provider = tls_provider();
     let custom_roots =
         url.root_cert_path.as_deref().map(read_root_certificates).transpose()?.unwrap_or_default();
     let mut roots = RootCertStore::empty();

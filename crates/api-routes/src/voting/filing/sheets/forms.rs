@@ -102,8 +102,7 @@ pub(super) fn build_objection_form(source: &SheetContext<'_>) -> Report {
         .poll
         .contact
         .as_ref()
-        .map(|contact| format!("（{}，{}）", contact.place, contact.format_line()))
-        .unwrap_or_default();
+        .map_or_default(|contact| format!("（{}，{}）", contact.place, contact.format_line()));
     let convener = source.poll.origin.convener.name();
     sheet.add_text(format!(
         "请在公告写明的期限内交给{convener}{office}。有证明材料的，请附复印件。\n\

@@ -106,15 +106,13 @@ impl<'s> SheetContext<'s> {
             .calendar
             .value
             .end_in_words(at.as_millis())
-            .map(|[zh, _]| zh)
-            .unwrap_or_default()
+            .map_or_default(|[zh, _]| zh)
     }
 
     /// Formats a timestamp as a local date, for example `2027年3月27日`.
     fn format_date(&self, at: Timestamp) -> String {
         let day = self.poll.rules.rules().calendar.value.date_at(at.as_millis());
-        day.map(|day| format!("{}年{}月{}日", day.year(), day.month(), day.day()))
-            .unwrap_or_default()
+        day.map_or_default(|day| format!("{}年{}月{}日", day.year(), day.month(), day.day()))
     }
 }
 

@@ -101,9 +101,8 @@ pub(super) fn build_minutes_report(
     report.add_heading("一、经过");
     if let Some((meeting, ends)) = poll.announcement().zip(poll.ends_at()) {
         let late_start = poll.begins_at().filter(|at| *at != meeting.opens);
-        let actual = late_start
-            .map(|at| format!("，实际于 {} 开始", source.format_time(at)))
-            .unwrap_or_default();
+        let actual =
+            late_start.map_or_default(|at| format!("，实际于 {} 开始", source.format_time(at)));
         let [opens, ends] = [meeting.opens, ends].map(|at| source.format_time(at));
         report
             .add_text(format!(

@@ -332,8 +332,7 @@ pub(super) fn build_adopted_rules(
             let day = source
                 .poll
                 .ends_at()
-                .map(|ends_at| source.format_date(ends_at.just_before()))
-                .unwrap_or_default();
+                .map_or_default(|ends_at| source.format_date(ends_at.just_before()));
             let outcome = if figures.disclosure.is_partial {
                 "只按纸质选票计算是通过"
             } else {

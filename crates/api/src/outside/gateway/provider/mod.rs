@@ -289,7 +289,7 @@ impl Gateway for ProviderGateway {
         let now = message.now;
         let ProviderError { class, code } = match self.submit(message) {
             Ok(reference) => {
-                let reference = Some(reference).filter(|_| !self.provider.is_codes_only());
+                let reference = (!self.provider.is_codes_only()).then_some(reference);
                 return SendOutcome::Submitted { template, reference, sent_at: now }.into();
             }
             Err(error) => error,
@@ -340,5 +340,5 @@ fn number_at(value: &Value, pointer: &str) -> Option<i64> {
 
 /// The list at a JSON pointer; empty if there is none.
 fn list_at<'v>(value: &'v Value, pointer: &str) -> &'v [Value] {
-    value.pointer(pointer).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default()
+    value.pointer(pointer).and_then(Value::as_array).map_or_default(Vec::as_slice)
 }

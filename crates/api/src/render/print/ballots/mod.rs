@@ -12,7 +12,7 @@ mod sheets;
 mod signatures;
 mod sizes;
 
-use maud::{Markup, PreEscaped, Render as _, html};
+use maud::{Html, html};
 use yepiao_assembly::ballot_kind::{BallotKind, describe_who_sees_choices};
 use yepiao_assembly::fund::describe_amount;
 use yepiao_assembly::list::table::label_unit;
@@ -57,7 +57,7 @@ impl<'h> Header<'h> {
             title: strip_rehearsal_mark(&poll.title_with_scope()),
             from: polls::format_first_voting_day(poll).unwrap_or_default(),
             until: polls::format_voting_end(poll).unwrap_or_default(),
-            boxes: poll.contact.as_ref().map(|contact| contact.boxes.clone()).unwrap_or_default(),
+            boxes: poll.contact.as_ref().map_or_default(|contact| contact.boxes.clone()),
             copies: annex_list::describe_copies(poll),
             meaning: poll.meaning.clone(),
             is_paper_only: poll.is_paper_only(),
@@ -116,7 +116,7 @@ fn render_ballots<'p>(
     header: &Header<'_>,
     package: &Agenda,
     papers: impl IntoIterator<Item = Option<&'p IssuedPaper>>,
-) -> Option<Markup> {
+) -> Option<Html> {
     let BallotLayout { title, sheets, class } = lay_out_ballot(header, package);
     let sheet_count = sheets.len();
 
@@ -131,14 +131,14 @@ fn render_ballots<'p>(
                         (header.frame.letterhead.render())
                         (mark)
                         @if is_first { h1 { (title) } p.how { (instructions(header, sheet_count)) } }
-                        (PreEscaped(sheet))
+                        (Html::from_already_escaped(sheet.clone()))
                     },
                     BallotKind::Signed => section class={ "paper brief signed-ballot " (class) } {
                         (header.frame.letterhead.render())
                         @if is_first { h1 { (title) } (render_label(paper, header)?) }
                         (mark)
                         @if is_first { p.how { (instructions(header, sheet_count)) } }
-                        (PreEscaped(sheet))
+                        (Html::from_already_escaped(sheet.clone()))
                     },
                 }
             }
@@ -153,7 +153,7 @@ fn render_mark(
     header: &Header<'_>,
     number: u32,
     sheet_count: usize,
-) -> Markup {
+) -> Html {
     let origin = match (header.ballot, paper) {
         (BallotKind::Signed, Some(paper)) => format!("编号 {}", paper.serial),
         _ => short_title(header),
@@ -172,7 +172,7 @@ fn render_mark(
 }
 
 /// Renders the label that identifies the voter. It has a fixed height.
-fn render_label(paper: Option<&IssuedPaper>, header: &Header<'_>) -> Option<Markup> {
+fn render_label(paper: Option<&IssuedPaper>, header: &Header<'_>) -> Option<Html> {
     let (room, name) = paper.map_or_else(
         || ("样张".to_owned(), "不能用于投票"),
         |paper| (label_units(paper), paper.name.as_str()),
@@ -221,7 +221,7 @@ fn label_units(paper: &IssuedPaper) -> String {
 }
 
 /// Lists as many boxes as fit on the label.
-fn render_box_places(boxes: &[String]) -> Markup {
+fn render_box_places(boxes: &[String]) -> Html {
     const LARGE_LINE_CHARS: usize = 27;
     const TWO_SMALL_LINES_CHARS: usize = 94;
 
@@ -376,7 +376,7 @@ fn lay_out_question(
         .collect();
 
     QuestionLayout {
-        title: format!("{number}. {title}").render().0,
+        title: html! { (number) ". " (title) }.into_string(),
         title_height,
         text,
         instruction,
@@ -390,18 +390,17 @@ fn split_paragraphs(text: &str, sizes: &FontSizes) -> Vec<Block> {
     let to_block = |piece: &str| {
         let height = sizes.text.height(piece, 0);
         // Keep empty lines.
-        let html =
-            html! { p.text { @if piece.is_empty() { (PreEscaped("&nbsp;")) } @else { (piece) } } };
-        Block { html: html.0, height }
+        let html = html! { p.text { @if piece.is_empty() { (Html::from_already_escaped_const("&nbsp;")) } @else { (piece) } } };
+        Block { html: html.into_string(), height }
     };
     if text.is_empty() { Vec::new() } else { text.split('\n').map(to_block).collect() }
 }
 
 /// A table row with a name; `other_width` is the width of its other cells in micrometres.
-fn name_row(html: Markup, name: &str, other_width: usize, sizes: &FontSizes) -> Block {
+fn name_row(html: Html, name: &str, other_width: usize, sizes: &FontSizes) -> Block {
     // The padding on both sides of the name is 4 mm in total.
     Block {
-        html: html.0,
+        html: html.into_string(),
         height: sizes.row_height(sizes.plain.height(name, other_width.saturating_add(4_000))),
     }
 }
@@ -418,7 +417,7 @@ type AnswerTable = (Block, Block, Vec<Block>);
 
 /// The instruction above a table.
 fn instruction_block(text: &str, sizes: &FontSizes) -> Block {
-    Block { html: html! { p { (text) } }.0, height: sizes.plain.height(text, 0) }
+    Block { html: html! { p { (text) } }.into_string(), height: sizes.plain.height(text, 0) }
 }
 
 /// The start of a table, with its header row. The table is only as wide as the names require. This
@@ -427,7 +426,7 @@ fn table_head(heading: &str, answers: &[&str], sizes: &FontSizes) -> Block {
     let headings = html! {
         tr { th.no { "序号" } th { (heading) } @for name in answers { th class="box" { (name) } } }
     };
-    let html = format!("<table class=\"names\">{}", headings.0);
+    let html = format!("<table class=\"names\">{}", headings.into_string());
     Block {
         html,
         height: sizes.row_height(sizes.plain.height("", 0)).saturating_add(TABLE_EXTRA_HEIGHT),
@@ -443,7 +442,8 @@ fn matter_table(sizes: &FontSizes) -> AnswerTable {
             }
         }
     };
-    let row = Block { html: html.0, height: sizes.row_height(sizes.plain.height("", 0)) };
+    let row =
+        Block { html: html.into_string(), height: sizes.row_height(sizes.plain.height("", 0)) };
     (
         Block { html: String::new(), height: 0 },
         Block { html: "<table>".into(), height: TABLE_EXTRA_HEIGHT },
@@ -470,7 +470,7 @@ fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
         };
         let summary_height = summary.map_or(0, |summary| sizes.text.height(&summary, other_width));
         Block {
-            html: html.0,
+            html: html.into_string(),
             height: sizes
                 .row_height(sizes.plain.height(answer, other_width).saturating_add(summary_height)),
         }

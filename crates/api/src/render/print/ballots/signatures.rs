@@ -1,6 +1,6 @@
 //! The signature list (签收表) on which a stairwell's owners sign for their paper ballots.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_election::package::Agenda;
 use yepiao_flows::voting::doors::flats::FurtherFlats;
@@ -44,7 +44,7 @@ fn group_by_stairwell(papers: &[IssuedPaper]) -> Vec<Vec<&IssuedPaper>> {
 }
 
 /// Renders a row for every flat in the stairwell, including those whose ballot goes elsewhere.
-fn render_rows(papers: &[&IssuedPaper], further: &FurtherFlats) -> Vec<Markup> {
+fn render_rows(papers: &[&IssuedPaper], further: &FurtherFlats) -> Vec<Html> {
     let own_rows = papers.iter().map(|paper| {
         let cells = html! {
             td { (label_unit(&paper.unit)) (render_other_flats(further.of_voter(paper.number))) }
@@ -63,13 +63,13 @@ fn render_rows(papers: &[&IssuedPaper], further: &FurtherFlats) -> Vec<Markup> {
         (flat.unit.sort_key(), cells)
     });
 
-    let mut rows: Vec<(String, Markup)> = own_rows.chain(further_rows).collect();
+    let mut rows: Vec<(String, Html)> = own_rows.chain(further_rows).collect();
     rows.sort_by(|(one, _), (other, _)| one.cmp(other));
     rows.into_iter().map(|(_, cells)| cells).collect()
 }
 
 /// Every neighbour sees the list, so it has no serials, with which an envelope could be forged.
-fn render_page(header: &Header<'_>, rows: &[Markup]) -> Markup {
+fn render_page(header: &Header<'_>, rows: &[Html]) -> Html {
     html! {
         section class="signatures brief" {
             (header.frame.letterhead.render())

@@ -104,7 +104,7 @@ impl<'l> ListSheets<'l> {
     }
 
     fn describe_day(&self, at: Timestamp) -> String {
-        self.frame.calendar.date_at(at.as_millis()).map(spoken).unwrap_or_default()
+        self.frame.calendar.date_at(at.as_millis()).map_or_default(spoken)
     }
 
     fn describe_period(&self) -> String {
@@ -186,7 +186,7 @@ impl<'l> ListSheets<'l> {
     /// closed.
     fn describe_circumstances(&self) -> Vec<String> {
         let figures = &self.list.figures;
-        let mut lines = figures.disclosure.as_ref().map(write_disclosure).unwrap_or_default();
+        let mut lines = figures.disclosure.as_ref().map_or_default(write_disclosure);
         lines.extend(figures.checked.describe().map(|[zh, _]| zh));
         lines
     }

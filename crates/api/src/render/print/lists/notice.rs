@@ -1,7 +1,7 @@
 //! Prints a consultation's notice. It explains how to respond, or shows the totals once the
 //! consultation is closed.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::list::result::write_result;
 use yepiao_assembly::list::{Purpose, Totals};
@@ -141,7 +141,7 @@ impl ListSheets<'_> {
 
     /// Renders the full text. A draft's paragraphs are numbered, so that comments can refer to
     /// them.
-    fn render_full_text(&self, frame: &Frame) -> Markup {
+    fn render_full_text(&self, frame: &Frame) -> Html {
         let is_numbered = self.list.row.purpose == Purpose::Comments;
         let body = html! {
             @for (number, paragraph) in (1_usize..).zip(self.list.content.paragraphs()) {

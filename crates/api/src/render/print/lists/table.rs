@@ -330,8 +330,7 @@ impl ListSheets<'_> {
             .figures
             .digest
             .as_ref()
-            .map(|digest| shorten_digest(&digest.to_string()))
-            .unwrap_or_default();
+            .map_or_default(|digest| shorten_digest(&digest.to_string()));
         format!(
             "汇总表校验码 {digest}。它应与小区页面上公布的一致，表示结束以后数据没有改过（技术人员核对用：它是原始数据文件的 SHA-256）。本表有姓名，不要张贴。"
         )

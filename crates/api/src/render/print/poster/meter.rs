@@ -1,6 +1,6 @@
 //! A bar that compares a share with its threshold.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_election::area_bounds::AreaRange;
 use yepiao_election::outcome::Majority;
 use yepiao_flows::voting::polls::signed_result::ItemTotals;
@@ -51,7 +51,7 @@ impl Meter {
     }
 
     /// Renders an SVG, because printers omit CSS backgrounds.
-    pub(super) fn render(self) -> Markup {
+    pub(super) fn render(self) -> Html {
         html! {
             svg.meter viewBox="0 0 10000 100" preserveAspectRatio="none" aria-hidden="true" {
                 rect y="20" width=(WHOLE) height="60" fill="#ddd" {}

@@ -6,7 +6,7 @@ mod item;
 mod layout;
 mod meter;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use yepiao_election::package::{Candidate, CommitteeItem};
 use yepiao_election::record::Edition;
 use yepiao_election::weight::SquareMetres;
@@ -100,7 +100,7 @@ impl Poster<'_> {
     }
 
     /// Renders the poster as one page of a larger document.
-    pub fn render(&self) -> Markup {
+    pub fn render(&self) -> Html {
         let figures = &self.result.figures;
         let items = list_items(self.result);
         let mut facts = figures.disclosure.figures.concat();
@@ -164,7 +164,7 @@ impl Poster<'_> {
         quorum.into_iter().chain(self.result.headline_warning.as_deref()).collect()
     }
 
-    fn render_turnout(&self) -> Markup {
+    fn render_turnout(&self) -> Html {
         let reservations = self.list_reservations();
         let is_valid = reservations.is_empty();
         let headline = if is_valid { "表决有效".to_owned() } else { reservations.join("，") };
@@ -192,7 +192,7 @@ impl Poster<'_> {
         }
     }
 
-    fn render_item(&self, item: &PosterItem, layout: Layout) -> Markup {
+    fn render_item(&self, item: &PosterItem, layout: Layout) -> Html {
         html! {
             div.item {
                 div.ends {
@@ -209,7 +209,7 @@ impl Poster<'_> {
         }
     }
 
-    fn render_winners(&self, item: &PosterItem, layout: Layout) -> Markup {
+    fn render_winners(&self, item: &PosterItem, layout: Layout) -> Html {
         html! {
             div class={ "figures columns" (item.count_winner_columns()) } {
                 @for (position, winner) in &item.winners {
@@ -239,7 +239,7 @@ impl Poster<'_> {
     }
 }
 
-fn render_figures(item: &PosterItem) -> Markup {
+fn render_figures(item: &PosterItem) -> Html {
     html! {
         div class={ "figures columns" (item.count_figure_columns()) } {
             @for figure in &item.figures {
@@ -250,12 +250,12 @@ fn render_figures(item: &PosterItem) -> Markup {
     }
 }
 
-fn render_line(line: &Line) -> Markup {
+fn render_line(line: &Line) -> Html {
     html! { (line.text) @if let Some(meter) = line.meter { (meter.render()) } }
 }
 
 /// A bar ends its line, so only a line without one needs a break.
-fn render_lines(lines: &[Line]) -> Markup {
+fn render_lines(lines: &[Line]) -> Html {
     let Some((last, others)) = lines.split_last() else { return html! {} };
     html! {
         @for line in others { (render_line(line)) @if line.meter.is_none() { br; } }
@@ -263,7 +263,7 @@ fn render_lines(lines: &[Line]) -> Markup {
     }
 }
 
-fn render_tick() -> Markup {
+fn render_tick() -> Html {
     html! {
         svg.mark viewBox="0 0 24 24" aria-hidden="true" {
             circle cx="12" cy="12" r="11" {}
@@ -272,7 +272,7 @@ fn render_tick() -> Markup {
     }
 }
 
-fn render_turnout_bar(label: &str, part: u64, total: u64) -> Markup {
+fn render_turnout_bar(label: &str, part: u64, total: u64) -> Html {
     html! {
         p.ends { (label) b { (format_percentage(part, total).unwrap_or_default()) } }
         (Meter::for_turnout(part, total).render())

@@ -143,10 +143,12 @@ fn crowded_posters_start_with_the_winners_and_match_the_snapshot() {
         result.figures.disclosure.notes = vec![note.to_owned(); notes];
 
         let election = Some(&election);
-        let page = Poster { frame, result: &result, election, photos, remark: REMARK }.render();
-        let (start, _) = page.0.split_once("欧阳小明").unwrap();
+        let page = Poster { frame, result: &result, election, photos, remark: REMARK }
+            .render()
+            .into_string();
+        let (start, _) = page.split_once("欧阳小明").unwrap();
         assert!(["绿园", warning, note].iter().all(|text| !start.contains(text)), "{start}");
-        page
+        Html::from_already_escaped(page)
     });
 
     let body = html! { @for page in &pages { (page) } };
@@ -165,22 +167,33 @@ fn the_candidate_and_result_posters_match_the_snapshot() {
     let poster = Poster { frame, result, election: Some(&election), photos, remark: REMARK };
     let body = html! {
         (annexes::render_candidates(frame, &election, photos, photo)) (poster.render())
-    };
+    }
+    .into_string();
 
     assert_eq!(
-        body.0.matches("aria-hidden=\"true\">丁</span>").count(),
+        body.matches("aria-hidden=\"true\">丁</span>").count(),
         2,
         "a card without a photo is not left empty"
     );
-    assert!(!Poster { photos: &PhotoUrls::new(), ..poster }.render().0.contains("class=\"face"));
+    assert!(
+        !Poster { photos: &PhotoUrls::new(), ..poster }
+            .render()
+            .into_string()
+            .contains("class=\"face")
+    );
     assert_eq!(
-        ["66.67%", "本小区", "101室", "履职设想", "<绿园>"]
-            .map(|text| body.0.matches(text).count()),
+        ["66.67%", "本小区", "101室", "履职设想", "<绿园>"].map(|text| body.matches(text).count()),
         [2, 0, 2, 7, 0]
     );
     snapshot::assert_snapshot(
         "posters.html",
-        &Document::new(&frame.letterhead, "公告", &[annexes::STYLE, STYLE], body).to_html(),
+        &Document::new(
+            &frame.letterhead,
+            "公告",
+            &[annexes::STYLE, STYLE],
+            Html::from_already_escaped(body),
+        )
+        .to_html(),
     );
 }
 

@@ -135,7 +135,7 @@ impl Assignment<'_> {
     }
 
     fn name(&self, index: usize) -> String {
-        self.columns.get(index).map(Column::name).unwrap_or_default()
+        self.columns.get(index).map_or_default(Column::name)
     }
 
     /// Assigns the best-ranked column, preferring non-empty ones, unless the field already has one.
