@@ -125,7 +125,7 @@ run_part() {
       run_rust_tests sqlite
       step "examples in rustdoc, if there are any" plain cargo_test --doc
       ;;
-    postgres* | archives)
+    slow | postgres* | archives)
       find_tools
       run_rust_tests "$1"
       ;;

@@ -48,7 +48,7 @@ use self::plan::Plan;
 use self::trial::try_plan;
 
 const SAVED_PLANS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/service/simulation/plans");
-/// With the saved plans, these must fit in six CPU minutes. An election takes about ten seconds.
+/// An election takes about ten seconds.
 const CI_SEEDS: Range<u64> = 0..2;
 const LONG_RUN_LENGTH: u64 = 500;
 
