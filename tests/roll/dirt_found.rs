@@ -38,6 +38,27 @@ fn dated(rows: &[Vec<String>], heading: &str) -> Preview {
 }
 
 #[test]
+fn a_number_in_the_chinese_general_format_is_not_a_date() {
+    let rows = [li("101"), zhang("102")];
+    for code in ["G/通用格式", "G/通用格式\"㎡\""] {
+        let format = Format::new().set_num_format(code);
+        let mut book = Workbook::new();
+        let sheet = book.add_worksheet();
+        for (line, cells) in (0_u32..).zip(lines(&rows)) {
+            for (at, text) in (0_u16..).zip(&cells).filter(|(_, text)| !text.is_empty()) {
+                match text.parse::<f64>().ok().filter(|_| text.len() < 8) {
+                    Some(number) => sheet.write_with_format(line, at, number, &format).unwrap(),
+                    None => sheet.write(line, at, text).unwrap(),
+                };
+            }
+        }
+
+        let preview = preview_file(&book.save_to_buffer().unwrap()).unwrap();
+        assert_eq!(roll(&preview), roll(&preview_rows(&rows)), "{code}");
+    }
+}
+
+#[test]
 fn an_address_converted_to_a_date_needs_review() {
     for heading in ["楼栋", "单元", "房号"] {
         let preview = dated(&[li("101"), with(zhang("102"), heading, "3-2")], heading);

@@ -60,14 +60,23 @@ fn read_sheet(
     let from_1904 = workbook.has_1904_epoch();
     let mut grid = Grid::default();
     let mut formulas = Formulas::new();
-    let struck_cells = list_struck_cells(workbook, &name).map_err(|error| to_refusal(&error))?;
+    let struck_cells =
+        list_cells(workbook, &name, is_struck).map_err(|error| to_refusal(&error))?;
+    let number_cells =
+        list_cells(workbook, &name, is_chinese_general).map_err(|error| to_refusal(&error))?;
 
     let mut reader = workbook.worksheet_cells_reader(&name).map_err(|error| to_refusal(&error))?;
     while let Some(found) =
         reader.next_cell_with_formula_metadata().map_err(|error| to_refusal(&error))?
     {
         let format = Format { is_struck: struck_cells.contains(&found.pos), ..Format::default() };
-        let cell = apply_formats(convert_cell(&found.value, from_1904), format);
+        let cell = match &found.value {
+            DataRef::DateTime(date) if number_cells.contains(&found.pos) => {
+                number_cell(decimal::format_float(date.as_f64()))
+            }
+            value => convert_cell(value, from_1904),
+        };
+        let cell = apply_formats(cell, format);
 
         // Exporters leave the result out, or write 0 for it.
         match found.formula.filter(|_| found.value == DataRef::Empty || cell.text == "0") {
@@ -93,21 +102,30 @@ fn read_sheet(
     Ok(Sheet::new(name, grid.into_lines(), Unread { formulas, ..unread }))
 }
 
-fn list_struck_cells(
+fn is_struck(style: &Style) -> bool {
+    style.font.as_ref().is_some_and(|font| font.strikethrough)
+}
+
+/// Calamine takes the `G` in the Chinese name of the General format for a date's era.
+fn is_chinese_general(style: &Style) -> bool {
+    style.number_format.as_ref().is_some_and(|format| format.format_code.contains("G/通用格式"))
+}
+
+fn list_cells(
     workbook: &mut Xlsx<Cursor<&[u8]>>,
     name: &str,
+    is_wanted: fn(&Style) -> bool,
 ) -> Result<BTreeSet<Position>, XlsxError> {
-    let is_struck = |style: &Style| style.font.as_ref().is_some_and(|font| font.strikethrough);
     let mut reader = workbook.worksheet_cells_reader(name)?;
     let mut cells = BTreeSet::new();
-    if !reader.styles().iter().any(is_struck) {
+    if !reader.styles().iter().any(is_wanted) {
         return Ok(cells);
     }
 
     while cells.len() < MAX_CELLS
         && let Some((row, column, style)) = reader.next_style_id()?
     {
-        if reader.styles().get(style).is_some_and(is_struck) {
+        if reader.styles().get(style).is_some_and(is_wanted) {
             cells.insert((row, column));
         }
     }
