@@ -9,6 +9,8 @@ use std::process::{Command, Stdio};
 pub(crate) fn strip(program: &Path, pdf: &[u8]) -> io::Result<Option<Vec<u8>>> {
     let mut child = Command::new(program)
         .args(["admin", "strip-pdf"])
+        // Otherwise freed memory would count towards its limit.
+        .env("MIMALLOC_PURGE_DELAY", "0")
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::null())

@@ -1,5 +1,5 @@
-//! Checks the numbers in a workbook's XML that calamine trusts: it overflows on a cell `AAAAAAAA1`
-//! and on a range `B2:A1`, and it reserves memory for as many texts as the file claims to have.
+//! Refuses impossible numbers in a workbook's XML before calamine reads them: a cell `AAAAAAAA1`, a
+//! range `B2:A1`, or more texts than a roll can have.
 
 use super::grid::Position;
 use crate::roll_import::sheet::{ImportRefusal, MAX_CELLS};

@@ -1,8 +1,8 @@
 //! Reads the cells of `.xls` files of Excel 97 to 2003 and of WPS's `.et`: BIFF8 records
 //! (\[MS-XLS\] 2.4) in a compound file.
 //!
-//! We avoid calamine here because it panics on short records and allocates a sheet's entire
-//! declared range, so one damaged upload could crash the service.
+//! We avoid calamine here because it allocates a sheet's entire range, so one damaged upload could
+//! crash the service.
 
 use std::collections::{BTreeMap, BTreeSet};
 
