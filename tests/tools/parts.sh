@@ -58,8 +58,9 @@ check_sources() {
   step "compose file" "$python" tests/checks/compose
   step "dependencies" check_dependencies
   step "advisories" check_advisories
-  step "clippy" lint_rust
 }
+
+check_rust_sources() { step "clippy" lint_rust; }
 
 check_clients() {
   build_program
@@ -114,7 +115,10 @@ run_part() {
   case $1 in
     build) build_tests all ;;
     quick) check_quickly ;;
-    lint) check_sources ;;
+    lint)
+      check_sources
+      check_rust_sources
+      ;;
     clients) check_clients ;;
     packages) check_packages ;;
     fuzz) check_fuzz_targets ;;
