@@ -11,6 +11,10 @@ use super::world::*;
 
 /// Previews a workbook in which one column's `3-2` values became dates, as they do in Excel.
 fn dated(rows: &[Vec<String>], heading: &str) -> Preview {
+    dated_as(rows, heading, "m\"月\"d\"日\"")
+}
+
+fn dated_as(rows: &[Vec<String>], heading: &str, code: &str) -> Preview {
     let column = HEADINGS.split(',').position(|known| known == heading).unwrap();
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
@@ -22,12 +26,7 @@ fn dated(rows: &[Vec<String>], heading: &str) -> Preview {
                         ExcelDateTime::from_ymd(2026, month.parse().unwrap(), day.parse().unwrap())
                             .unwrap();
                     sheet
-                        .write_with_format(
-                            line,
-                            at,
-                            date,
-                            &Format::new().set_num_format("m\"月\"d\"日\""),
-                        )
+                        .write_with_format(line, at, date, &Format::new().set_num_format(code))
                         .unwrap()
                 }
                 None => sheet.write(line, at, text).unwrap(),
@@ -56,6 +55,14 @@ fn a_number_in_the_chinese_general_format_is_not_a_date() {
         let preview = preview_file(&book.save_to_buffer().unwrap()).unwrap();
         assert_eq!(roll(&preview), roll(&preview_rows(&rows)), "{code}");
     }
+}
+
+#[test]
+fn a_date_stays_a_date_if_only_a_later_section_of_its_format_is_general() {
+    let rows = [li("101"), with(zhang("102"), "楼栋", "3-2")];
+    let preview = dated_as(&rows, "楼栋", "yyyy-m-d;G/通用格式");
+    assert_eq!(waiting(&preview), [(3, RowCode::UnitMissing)]);
+    assert_eq!(preview.waiting[0].found, dated_as(&rows, "楼栋", "yyyy-m-d").waiting[0].found);
 }
 
 #[test]

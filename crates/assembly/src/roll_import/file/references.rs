@@ -4,7 +4,7 @@
 use super::grid::Position;
 use crate::roll_import::sheet::{ImportRefusal, MAX_CELLS};
 
-/// Refuses a tag with a number that calamine cannot handle.
+/// Refuses a tag with an impossible number.
 ///
 /// Looks at everything that has the form of an attribute, without parsing them, so that broken
 /// markup cannot hide one.

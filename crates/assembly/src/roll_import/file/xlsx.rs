@@ -108,7 +108,10 @@ fn is_struck(style: &Style) -> bool {
 
 /// Calamine takes the `G` in the Chinese name of the General format for a date's era.
 fn is_chinese_general(style: &Style) -> bool {
-    style.number_format.as_ref().is_some_and(|format| format.format_code.contains("G/通用格式"))
+    // Only the first section applies to positive numbers.
+    let first =
+        style.number_format.as_ref().and_then(|format| format.format_code.split(';').next());
+    first.is_some_and(|section| section.contains("G/通用格式"))
 }
 
 fn list_cells(
