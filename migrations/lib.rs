@@ -111,6 +111,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (123, "flood-indexes", include_str!("0123-flood-indexes.sql")),
     (124, "record-editions", include_str!("0124-record-editions.sql")),
     (125, "official-totals", include_str!("0125-official-totals.sql")),
+    (126, "enrolments", include_str!("0126-enrolments.sql")),
 ];
 
 #[cfg(test)]

@@ -84,6 +84,7 @@ pub fn build_router() -> Router {
     voting::counting::routes(&mut router);
     voting::opening::routes(&mut router);
     voting::doors::routes(&mut router);
+    voting::enrolments::routes(&mut router);
     voting::identity_checks::routes(&mut router);
     voting::owner_changes::routes(&mut router);
     voting::paper::routes(&mut router);

@@ -18,7 +18,19 @@ impl_text_enum!(rules::Identification {
     Sms = "sms",
     Witness = "witness",
     Official = "official",
-    Digits = "digits"
+    Digits = "digits",
+    Photo = "photo",
+    TwoWitnesses = "two_witnesses"
+});
+impl_text_enum!(channels::approval::Method {
+    InPerson = "in_person",
+    Video = "video",
+    Call = "call",
+    Photo = "photo"
+});
+impl_text_enum!(channels::approval::Link {
+    Slip = "slip",
+    Service = "service"
 });
 impl_text_enum!(log::opening::Maker {
     Authority = "authority",
@@ -52,6 +64,8 @@ impl_text_enum!(evidence::list::Purpose {
 
 text_column!(
     evidence::list::Purpose,
+    channels::approval::Link,
+    channels::approval::Method,
     channels::line::Channel,
     log::leaf::State,
     log::opening::Maker,
@@ -66,6 +80,7 @@ enum_schemas!(
     evidence::count::Way as "ResponseMethod",
     evidence::marks::LineMark,
     evidence::list::Purpose as "ListPurpose",
+    channels::approval::Method as "ApprovalMethod",
     channels::line::Channel,
     log::opening::Maker as "CredentialMaker",
     outcome::CommitteeVerdict,

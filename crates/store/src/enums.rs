@@ -22,6 +22,7 @@ enum_schemas!(
     owners::claim::Basis as "ClaimBasis",
     owners::claim::ClaimStatus,
     owners::claim::RejectionReason as "ClaimRejectionReason",
+    owners::enrolment::Way as "RegistrationWay",
     owners::message::MessageStatus,
     owners::roll::RollOrigin,
     owners::roll_import::ImportStatus,

@@ -4,6 +4,7 @@ pub(super) mod annexes;
 pub(super) mod casting;
 pub(super) mod counting;
 pub(super) mod doors;
+pub(super) mod enrolments;
 pub(super) mod filing;
 pub(super) mod identity_checks;
 pub(super) mod mandates;

@@ -367,6 +367,21 @@ const HINTS: &[(&[&str], Text)] = &[
         "A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call \
          `POST …/public/polls/{poll}/cast-sessions/token`.",
     ]),
+    (&["registration_key_needed", "registration_moved"], [
+        "在 `Yepiao-Secret` 里发送登记的 `key`；换了手机的，用 `POST …/public/claims/{number}/move` 取得新的。",
+        "Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from \
+         `POST …/public/claims/{number}/move`.",
+    ]),
+    (&["photo_missing"], [
+        "业主用 `PUT …/public/claims/{number}/photo` 上传照片；当面核对用 `POST …/check-requests/confirm`。",
+        "The owner sends one with `PUT …/public/claims/{number}/photo`. For a live check, use \
+         `POST …/check-requests/confirm`.",
+    ]),
+    (&["second_approval_needed"], [
+        "把 `key` 提交到 `POST …/owner/check-requests`，再由两位工作人员各自把 `serial` 提交到 `POST …/check-requests/confirm`。",
+        "Send the `key` to `POST …/owner/check-requests`. Two staff members then each send its \
+         `serial` to `POST …/check-requests/confirm`.",
+    ]),
     (&["not_recognised"], [
         "把短信验证码提交到 `POST …/public/polls/{poll}/cast-sessions/confirm`，或等工作人员调用 `POST …/attestations` 后重试。",
         "Send an SMS code to `POST …/public/polls/{poll}/cast-sessions/confirm`, or try again \

@@ -1,5 +1,5 @@
-//! The cookies that let a community's page recognise a returning owner or petition initiator. The
-//! service sets them, because browsers soon discard data stored by scripts. Each is limited to one
+//! The cookies that let a community's page recognise a returning owner, a registered phone or
+//! a petition initiator. The service sets them, because browsers soon discard data stored by scripts. Each is limited to one
 //! path of one community, and to requests from the service's own pages.
 
 use yepiao_flows::accounts::idempotency::Reply;
@@ -23,6 +23,10 @@ pub struct VisitorCookie {
 impl VisitorCookie {
     pub fn of_owner(call: &Call) -> Self {
         Self::read(call, "owner")
+    }
+
+    pub fn of_registrations(call: &Call) -> Self {
+        Self::read(call, "registrations")
     }
 
     pub fn of_initiator(call: &Call) -> Self {

@@ -1,7 +1,8 @@
-//! In-person identity checks, as owners and staff see them.
+//! Identity checks, as owners and staff see them.
 
 use serde::Serialize;
 use utoipa::ToSchema;
+use yepiao_election::channels::approval::Method;
 use yepiao_flows::owners::identity_checks::{BallotAccess, Check, CheckState};
 use yepiao_store::owners::identity_check::CheckEnd;
 
@@ -47,13 +48,14 @@ impl From<BallotAccess> for CheckedBallot {
     }
 }
 
-/// A witness's confirmation that they saw an owner with their identity document.
+/// One staff member's approval of an owner's identity.
 #[derive(Serialize, ToSchema)]
 pub struct AdvanceCheck {
     id: String,
     state: AdvanceCheckState,
     /// The witness's name.
     witness: String,
+    method: Method,
     checked_at: Rfc3339,
     expires_at: Rfc3339,
     /// The name of the person who revoked the check, or made a newer one.
@@ -84,6 +86,7 @@ impl From<Check> for AdvanceCheck {
             id: check.row.id.into(),
             state,
             witness: check.witness_name,
+            method: check.row.method,
             checked_at: to_rfc3339(check.row.checked_at),
             expires_at: to_rfc3339(check.expires_at),
             ended_by: check.ended_by_name,

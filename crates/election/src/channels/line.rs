@@ -7,6 +7,7 @@
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
+use crate::channels::approval::Approvals;
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
 use crate::rules::Identification;
@@ -51,6 +52,9 @@ pub struct Line {
     /// ID method and for assisted ballots.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub attested_by: Vec<String>,
+    /// These come from `exact/approvals.jws`, and are never part of the line's text.
+    #[serde(skip)]
+    pub approvals: Approvals,
 }
 
 /// Rounds a time in milliseconds down to the minute.
@@ -97,6 +101,9 @@ pub enum LineProblem {
     /// A witness or a helper is not named.
     #[error("attested_by: at least one name is required")]
     NotAttested,
+    /// The ID method needs other approvals, or an approver is not named.
+    #[error("methods: the approvals do not match the ID method")]
+    NotApproved,
     /// A public line names a witness.
     #[error("attested_by: not allowed in a record of this format")]
     NotPublic,
@@ -134,6 +141,9 @@ impl Line {
             self.level == Identification::Witness || self.channel == Channel::Assisted;
         if needs_witness && names.is_empty() {
             return Err(LineProblem::NotAttested);
+        }
+        if !self.approvals.support(self.level) || names.len() < self.approvals.methods.len() {
+            return Err(LineProblem::NotApproved);
         }
 
         let is_first_occurrence =
@@ -192,7 +202,11 @@ pub fn to_bytes(lines: &[Line]) -> Result<Vec<u8>, LineFault> {
 
 /// Serialises `ballots.jsonl` for a record of version 4, leaving out the witnesses.
 pub fn to_public_bytes(lines: &[Line]) -> Result<Vec<u8>, LineFault> {
-    let lines = lines.iter().map(|line| Line { attested_by: Vec::new(), ..*line });
+    let lines = lines.iter().map(|line| Line {
+        attested_by: Vec::new(),
+        approvals: Approvals::default(),
+        ..*line
+    });
     write(&lines.collect::<Vec<_>>(), Line::check_public)
 }
 

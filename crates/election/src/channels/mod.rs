@@ -7,6 +7,7 @@
 //! `ballots.jsonl` has one [`mod@line`] for every `ballot` and `paper` entry in the log. [`check`]
 //! compares the two files, and [`turnout`] computes `turnout.json` from them.
 
+pub mod approval;
 pub mod check;
 pub mod line;
 pub mod public_turnout;

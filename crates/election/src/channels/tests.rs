@@ -59,6 +59,7 @@ fn line(index: u64, channel: Channel, level: Identification, serial: &str) -> Li
         time: index * MINUTE,
         serial_digest: serial_digest(&[9; 32], "φ", serial),
         attested_by,
+        approvals: super::approval::Approvals::default(),
     }
 }
 

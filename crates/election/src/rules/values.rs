@@ -233,12 +233,16 @@ pub enum ProxyBan {
 pub enum Identification {
     /// A code sent to the phone on the roll.
     Sms,
-    /// A teller or canvasser checks an ID card.
+    /// A staff member checks an ID card.
     Witness,
     /// An official real-name service.
     Official,
     /// The last four digits of the ID number. This method is labelled as weak.
     Digits,
+    /// A reviewer has approved a photo of the ID card with a handwritten note.
+    Photo,
+    /// Two staff members have each checked the owner live, so she needs no slip.
+    TwoWitnesses,
 }
 
 /// The turnout information shown during voting. Partial results are never shown.

@@ -25,7 +25,11 @@ pub enum Permission {
     ReviewNominations,
     /// See owners' claims. Each access to personal data is logged.
     SeeClaims,
-    /// Confirm and reject owners' claims.
+    /// See ID photos after their review. Each access is logged.
+    SeeReviewedPhotos,
+    /// Review the registrations that enrol owners' phones.
+    ReviewClaims,
+    /// Confirm and reject the claims that change the roll.
     DecideClaims,
     ReadAudit,
     /// Read the event feed, which has ids but no personal data.
@@ -37,7 +41,7 @@ pub enum Permission {
     DeliverSlips,
     /// Confirm a voter's identity.
     Attest,
-    /// Check owners in person between polls.
+    /// Check owners live. Only a witness ([`is_witness`]) may do so without a registration.
     CheckOwners,
     /// Print, issue, receive and count paper ballots, in polls for which the person was appointed.
     HandlePapers,
@@ -145,6 +149,7 @@ pub const fn has_permission(role: Role, permission: Permission) -> bool {
         Permission::SeeContacts
         | Permission::SeeObjections
         | Permission::SeeClaims
+        | Permission::ReviewClaims
         | Permission::SeeNominations
         | Permission::SeeMessages => {
             matches!(role, Role::Chair | Role::Member | Role::Supervisor)
@@ -164,14 +169,16 @@ pub const fn has_permission(role: Role, permission: Permission) -> bool {
         Permission::DeliverSlips => !matches!(role, Role::Supervisor | Role::Auditor),
         Permission::SeeTurnout => !matches!(role, Role::Auditor),
         Permission::Attest | Permission::HandOverPapers => handles_votes(role),
-        // Owners who oppose the chair need a witness whom the chair did not choose.
-        Permission::CheckOwners => handles_votes(role) || matches!(role, Role::Supervisor),
+        Permission::CheckOwners => !matches!(role, Role::Auditor),
         Permission::EmptyBoxes => matches!(role, Role::Teller | Role::Chair),
         Permission::HandlePapers => matches!(role, Role::Teller),
         Permission::SeeLines | Permission::SeePetitions => {
             matches!(role, Role::Chair | Role::Member | Role::Supervisor)
         }
-        Permission::SeePetitioners | Permission::SeeCastDetails | Permission::ReadTakenDown => {
+        Permission::SeePetitioners
+        | Permission::SeeCastDetails
+        | Permission::SeeReviewedPhotos
+        | Permission::ReadTakenDown => {
             matches!(role, Role::Supervisor)
         }
         Permission::TakeDown => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
@@ -223,6 +230,12 @@ pub const fn office_staff_has_permission(permission: Permission) -> bool {
 /// not have it.
 pub(crate) const fn handles_votes(role: Role) -> bool {
     matches!(role, Role::Teller | Role::Canvasser)
+}
+
+/// Whether this role's check signs an owner in between polls. Supervisors count, because owners who
+/// oppose the chair need a witness whom the chair did not choose.
+pub(crate) const fn is_witness(role: Role) -> bool {
+    handles_votes(role) || matches!(role, Role::Supervisor)
 }
 
 /// Why somebody must not be teller or canvasser of a poll.

@@ -13,6 +13,8 @@ pub const ERASURE_NOTICE_DAYS: i64 = 30;
 /// How many days a decided claim is kept. It covers the year in which an owner can sue
 /// (建筑物区分所有权司法解释 12).
 pub(crate) const CLAIM_RETENTION_DAYS: i64 = 366;
+/// How many days an ID photo is kept after its review, unless it has opened a ballot.
+pub(crate) const PHOTO_RETENTION_DAYS: i64 = 180;
 /// How long sign-in logs are kept. The Cybersecurity Law (网络安全法) requires at least six months,
 /// which is at most 184 days.
 pub(crate) const SIGN_IN_RETENTION_DAYS: i64 = 184;

@@ -57,6 +57,13 @@ impl ClaimedIdentity {
         )
     }
 
+    /// Returns the owner that this person would be if the roll listed them without an ID number.
+    pub(crate) fn to_unlisted_owner(&self, ctx: &Context<'_>, community: &CommunityId) -> Owner {
+        let UnitAddress { building, stair, room } = &self.unit;
+        let holder = ctx.vault.holder_key_by_name(community, [building, stair, room], &self.name);
+        Owner::new(holder, self.unit.clone(), &self.name)
+    }
+
     /// Returns the unit's right holders that match the entered names, in the order entered.
     pub(crate) fn list_named_owners(
         &self,
@@ -71,14 +78,9 @@ impl ClaimedIdentity {
             positions = name::find_several(&self.name, &names);
         }
 
-        let to_owner = |owner: &rolls::Owner| Owner {
-            holder: owner.key(ctx.vault, community, &unit.address),
-            unit: unit.address.clone(),
-            name: Zeroizing::new(owner.name.clone()),
-            phone_lender: None,
-            check: None,
-            device: None,
-            is_remembered: false,
+        let to_owner = |owner: &rolls::Owner| {
+            let holder = owner.key(ctx.vault, community, &unit.address);
+            Owner::new(holder, unit.address.clone(), &owner.name)
         };
 
         positions

@@ -47,6 +47,9 @@ pub struct Owner {
     /// The id of the owner's first check in this browser, if `check` is a later one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) device: Option<IdentityCheckId>,
+    /// The check's count of moves to another phone. A move signs out the passes that have fewer.
+    #[serde(default)]
+    pub(crate) moves: i64,
     /// Whether the token was issued from the cookie. This is derived from the token's scope, so
     /// that older releases cannot mistake it for a token issued for a code.
     #[serde(skip)]
@@ -54,6 +57,19 @@ pub struct Owner {
 }
 
 impl Owner {
+    pub(super) fn new(holder: OwnerId, unit: UnitAddress, name: &str) -> Self {
+        Self {
+            holder,
+            unit,
+            name: Zeroizing::new(name.to_owned()),
+            phone_lender: None,
+            check: None,
+            device: None,
+            moves: 0,
+            is_remembered: false,
+        }
+    }
+
     /// The key of the right holder whose number got the code.
     pub(crate) fn phone_holder(&self) -> &OwnerId {
         self.phone_lender.as_ref().unwrap_or(&self.holder)
@@ -146,7 +162,9 @@ impl Claims {
     ) -> Result<bool> {
         if self.owner.check.is_some() {
             let check = identity_checks::find_for_sign_in(ctx, community, &self.owner)?;
-            return Ok(check.is_some_and(|check| check.is_valid()));
+            return Ok(
+                check.is_some_and(|check| check.is_valid() && check.row.moves == self.owner.moves)
+            );
         }
         Ok(self.owner.find_number_version(ctx, community)? == self.number_version)
     }
@@ -259,6 +277,15 @@ pub(super) fn issue_checked_pass(
     let until = checked_at + PASS_TTL;
 
     Ok(IssuedPass { secret: write_pass(ctx, community, &claims, until)?, until, claims })
+}
+
+/// Returns a pass that never counts as fresh, for an owner whose registration was approved.
+pub(crate) fn issue_remembered_pass(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    owner: Owner,
+) -> Result<IssuedPass> {
+    Claims { owner, number_version: 0 }.into_pass(ctx, &remembered_scope(community))
 }
 
 /// Returns a pass without a code. Only the demo may call this.

@@ -7,7 +7,6 @@ use std::cmp::Reverse;
 use serde::{Deserialize, Serialize};
 use yepiao_store::accounts::community;
 use yepiao_store::ids::{CommunityId, IdentityCheckId};
-use yepiao_store::owners::identity_check::CheckEnd;
 use yepiao_store::owners::roll_contact;
 use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
@@ -250,6 +249,6 @@ pub fn sign_out_everywhere(
         reactions::after_signed_out_everywhere(ctx, community, &phone)?;
     }
 
-    identity_checks::end_current(ctx, community, &owner, CheckEnd::SignedOut, None)?;
+    identity_checks::sign_out(ctx, community, &owner)?;
     Ok(roll_contact::increment_number_version(ctx.conn, community, owner.phone_holder())?)
 }

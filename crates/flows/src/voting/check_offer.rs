@@ -1,17 +1,20 @@
 //! Decides which polls accept advance identity checks, and tells owners how to get one.
 
 use yepiao_assembly::course::Phase;
+use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::notice::{Kind, Notice, Part};
+use yepiao_election::channels::approval::Method;
+use yepiao_election::log::opening::Maker;
 use yepiao_election::rules::Identification;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::identity_check;
-use yepiao_store::voting::poll_staff;
+use yepiao_store::voting::{poll_staff, voter};
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::offices;
-use crate::accounts::roles::{self, Permission, Role};
+use crate::accounts::roles::{self, Role};
 use crate::owners::identity_checks::VALID_FOR;
 use crate::owners::rolls;
 use crate::voting::casting::independence;
@@ -19,7 +22,14 @@ use crate::voting::polls::{self, Contact, Poll, contact};
 use crate::{CommunityAccess, Context, Error, Result};
 
 const MAX_NAMED_WITNESSES: usize = 4;
-const NOTICE_SENTENCE: &str = "带身份证和手机，请工作人员事先当面核验一次，就能自己扫码投票。";
+/// Photos stop this long before voting ends, so that every one can be reviewed and disputed in time.
+const PHOTOS_CLOSE_BEFORE: TimeDelta = TimeDelta::days(1);
+const PHOTO_SENTENCE: &str = "用手机投票的，请先扫公告上的二维码登记：拍一张身份证照片，由会议工作人员或监督人员核对，\
+    投票截止前 24 小时停止受理；也可以事先当面核验。登记通过后扫通知单投票。";
+const LIVE_SENTENCE: &str =
+    "用手机投票的，请先扫公告上的二维码登记，带身份证请工作人员事先当面核验一次，再扫通知单投票。";
+const LINK_SENTENCE: &str = "拿不到通知单的，经两位工作人员各自当面或视频核对，也能用手机投票。";
+const PAPER_SENTENCE: &str = "不登记的，仍可用纸质选票。";
 
 /// Information for owners on how to get an in-person identity check.
 pub struct CheckOffer {
@@ -28,6 +38,10 @@ pub struct CheckOffer {
     /// The names of some of the tellers.
     pub witnesses: Vec<String>,
     pub contact: Option<Contact>,
+    /// The poll that is closest to voting.
+    pub poll: Option<PollId>,
+    /// Whether two live approvals replace the slip in that poll.
+    pub gives_links: bool,
 }
 
 /// Whether an owner who was checked in advance can vote in this poll without a code.
@@ -46,6 +60,50 @@ pub(crate) fn accepts_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool>
     Ok(community.rehearsal_of.is_none())
 }
 
+/// Whether a poll that accepts checks accepts one by this method.
+///
+/// The property company can reach the letterboxes, has copies of ID cards and usually supplied the
+/// roll's numbers. So photos and calls never count in a poll that hires or dismisses it.
+pub(crate) fn accepts_method(poll: &Poll, method: Method) -> bool {
+    let allows = |level| poll.rules.rules().identity_level.value.contains(&level);
+    match method {
+        Method::InPerson => true,
+        Method::Video => allows(Identification::TwoWitnesses),
+        Method::Call => allows(Identification::TwoWitnesses) && !decides_on_company(poll),
+        Method::Photo => allows(Identification::Photo) && !decides_on_company(poll),
+    }
+}
+
+fn decides_on_company(poll: &Poll) -> bool {
+    poll.items.iter().enumerate().any(|(position, item)| {
+        let decision = poll.meaning.of_item(position).resolve(item).company_decision;
+        decision.is_some_and(|decision| decision != CompanyDecision::Plan)
+    })
+}
+
+/// Whether the service gives a ballot link to a phone with two live approvals.
+pub(crate) fn gives_links(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let list = voter::find_voter_list(ctx.conn, &poll.row.id)?;
+    Ok(accepts_checks(ctx, poll)?
+        && poll.rules.rules().identity_level.value.contains(&Identification::TwoWitnesses)
+        && list.is_none_or(|list| list.made_by == Maker::Service))
+}
+
+/// Whether owners can register with a photo now. Between polls, they register for the next one.
+pub fn takes_photos(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
+    let running = list_running_polls(ctx, community)?;
+    let mut is_useful = running.is_empty() && ctx.has_public_address;
+    for poll in running {
+        if accepts_checks(ctx, &poll)? && accepts_method(&poll, Method::Photo) {
+            if poll.ends_at().is_some_and(|end| end - PHOTOS_CLOSE_BEFORE <= ctx.now) {
+                return Ok(false);
+            }
+            is_useful = true;
+        }
+    }
+    Ok(is_useful)
+}
+
 /// Counts the checks that were made late enough to be valid during this poll. Returns `None` if the
 /// poll does not accept checks.
 pub fn count_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<i64>> {
@@ -59,15 +117,17 @@ pub fn count_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<i64>> {
 }
 
 /// Lists the public polls whose voting has not ended, with the one closest to voting last.
-fn list_running_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Poll>> {
+pub(crate) fn list_running_polls(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Vec<Poll>> {
     let mut running = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
     running.retain(|poll| (Phase::RollPublished..=Phase::Open).contains(&poll.phase()));
     running.sort_by_key(Poll::phase);
     Ok(running)
 }
 
-/// Returns the id of the poll whose rules apply to a check by the caller. While a check can open a
-/// ballot, only a poll's own witnesses may make one.
+/// Returns the id of the poll whose rules apply to a check by the caller.
 pub fn find_governing_poll(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -94,6 +154,8 @@ pub fn find(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Che
         opens_ballot: accepts_checks(ctx, &poll)?,
         witnesses: list_witnesses(ctx, &poll)?,
         contact: contact::find(ctx, &poll.row.id)?,
+        gives_links: gives_links(ctx, &poll)?,
+        poll: Some(poll.row.id),
     }))
 }
 
@@ -102,7 +164,7 @@ fn find_between_polls(
     community: &CommunityId,
 ) -> Result<Option<CheckOffer>> {
     let mut staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?;
-    staff.retain(|row| roles::has_permission(row.membership.role, Permission::CheckOwners));
+    staff.retain(|row| roles::is_witness(row.membership.role));
     let has_witness = !staff.is_empty() || offices::has_supervising_staff(ctx, community)?;
     if !has_witness || rolls::latest(ctx, community)?.is_none() {
         return Ok(None);
@@ -110,7 +172,13 @@ fn find_between_polls(
 
     let tellers = staff.into_iter().filter(|row| row.membership.role == Role::Teller);
     let witnesses = tellers.map(|row| row.name).take(MAX_NAMED_WITNESSES).collect();
-    Ok(Some(CheckOffer { opens_ballot: false, witnesses, contact: None }))
+    Ok(Some(CheckOffer {
+        opens_ballot: false,
+        witnesses,
+        contact: None,
+        poll: None,
+        gives_links: false,
+    }))
 }
 
 /// Lists the tellers who can check owners. Canvassers are omitted, because they can only work in
@@ -124,14 +192,19 @@ fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     independence::name_able_witnesses(ctx, poll, &tellers, MAX_NAMED_WITNESSES)
 }
 
-/// Adds a sentence about advance checks to a draft meeting notice.
+/// Tells owners in a draft meeting notice how to register.
 pub(crate) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
     if draft.kind == Kind::Meeting
         && ctx.has_public_address
         && accepts_checks(ctx, poll)?
         && let Some(part) = draft.parts.iter_mut().find(|part| part.part == Part::PlaceAndWay)
     {
-        part.text.push_str(NOTICE_SENTENCE);
+        let takes_photos = accepts_method(poll, Method::Photo);
+        part.text.push_str(if takes_photos { PHOTO_SENTENCE } else { LIVE_SENTENCE });
+        if gives_links(ctx, poll)? {
+            part.text.push_str(LINK_SENTENCE);
+        }
+        part.text.push_str(PAPER_SENTENCE);
     }
     Ok(())
 }

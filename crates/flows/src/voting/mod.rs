@@ -11,6 +11,7 @@ pub mod disclosure;
 pub mod documents;
 pub mod doors;
 pub(crate) mod early_end;
+pub mod enrolments;
 pub mod exact_figures;
 pub mod filing;
 pub mod findings;

@@ -1455,6 +1455,33 @@ diesel::table! {
         phone_key -> Nullable<Text>,
         holder -> Nullable<Text>,
         is_phone_change -> Bool,
+        way -> Nullable<Text>,
+    }
+}
+
+// The columns of `claims` that enrol a phone.
+diesel::table! {
+    #[sql_name = "claims"]
+    enrolments (id) {
+        id -> Text,
+        community_id -> Text,
+        state -> Text,
+        created_at -> BigInt,
+        decided_at -> Nullable<BigInt>,
+        way -> Nullable<Text>,
+        sent_at -> Nullable<BigInt>,
+        moves -> BigInt,
+        wrong_codes -> BigInt,
+        photo_erase_at -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
+    opened_ballots (claim_id, poll_id, number, link) {
+        claim_id -> Text,
+        poll_id -> Text,
+        number -> BigInt,
+        link -> Text,
     }
 }
 
@@ -1619,6 +1646,7 @@ diesel::table! {
         serial_digest -> Text,
         person -> Text,
         expires_at -> BigInt,
+        claim_id -> Nullable<Text>,
     }
 }
 
@@ -1635,6 +1663,9 @@ diesel::table! {
         ended -> Nullable<Text>,
         ended_by -> Nullable<Text>,
         ended_at -> Nullable<BigInt>,
+        claim_id -> Nullable<Text>,
+        method -> Text,
+        moves -> BigInt,
     }
 }
 

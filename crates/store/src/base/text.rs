@@ -19,6 +19,7 @@ mod tests {
     use yepiao_assembly::convener::Convener;
     use yepiao_assembly::message::delivery::Failure;
     use yepiao_assembly::notice::posting::Seen;
+    use yepiao_election::channels::approval;
     use yepiao_election::channels::line::Channel;
     use yepiao_election::log::leaf::State;
     use yepiao_election::log::opening::Maker;
@@ -78,17 +79,21 @@ mod tests {
     #[test]
     fn every_check_constraint_matches_its_enum() {
         let poll_roles = words(&[Role::Chair, Role::Member, Role::Supervisor, Role::Auditor]);
+        let derived_levels = [Identification::Photo, Identification::TwoWitnesses];
         let mut lists = allowed_values_by_column();
         for (column, words) in [
             ("ballots.channel", words(&[Channel::Paper])),
-            ("ballots.level", words::<Identification>(&[])),
+            ("ballots.level", words(&derived_levels)),
             ("board_entries.kind", words::<EntryKind>(&[])),
             ("board_entries.state", words::<crate::governance::board::EntryState>(&[])),
             ("candidate_orders.rule", words::<crate::voting::candidate_order::OrderRule>(&[])),
-            ("cast_sessions.level", words::<Identification>(&[])),
+            ("cast_sessions.level", words(&derived_levels)),
             ("claims.basis", words::<crate::owners::claim::Basis>(&[])),
             ("claims.reason", words::<crate::owners::claim::RejectionReason>(&[])),
             ("claims.state", words::<crate::owners::claim::ClaimStatus>(&[])),
+            ("claims.way", words::<crate::owners::enrolment::Way>(&[])),
+            ("identity_checks.method", words::<approval::Method>(&[])),
+            ("opened_ballots.link", words::<approval::Link>(&[])),
             ("files.media", words::<crate::base::file::StoredMediaType>(&[])),
             ("files.owner_kind", words::<crate::base::file::OwnerKind>(&[])),
             ("identity_checks.ended", words::<crate::owners::identity_check::CheckEnd>(&[])),

@@ -2,11 +2,11 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::check_requests;
-use crate::ids::{CommunityId, IdentityCheckId};
+use crate::ids::{ClaimId, CommunityId, IdentityCheckId};
 use crate::{Connection, Result, Timestamp};
 
 #[derive(Queryable, Selectable, Insertable)]
-#[diesel(table_name = check_requests)]
+#[diesel(table_name = check_requests, treat_none_as_default_value = false)]
 pub struct CheckRequest {
     pub id: IdentityCheckId,
     pub community_id: CommunityId,
@@ -15,6 +15,8 @@ pub struct CheckRequest {
     /// The flat and name as typed, encrypted.
     pub person: String,
     pub expires_at: Timestamp,
+    /// The registration that a check would approve.
+    pub claim_id: Option<ClaimId>,
 }
 
 pub fn add(conn: &mut Connection, request: &CheckRequest) -> Result<()> {
@@ -34,6 +36,12 @@ pub fn is_waiting(conn: &mut Connection, id: &IdentityCheckId, now: Timestamp) -
 
 pub fn delete(conn: &mut Connection, id: &IdentityCheckId) -> Result<()> {
     diesel::delete(check_requests::table.find(id)).execute(conn)?;
+    Ok(())
+}
+
+pub fn delete_by_claim(conn: &mut Connection, claim: &ClaimId) -> Result<()> {
+    let rows = check_requests::table.filter(check_requests::claim_id.eq(claim));
+    diesel::delete(rows).execute(conn)?;
     Ok(())
 }
 

@@ -4,6 +4,7 @@ use crate::base::file::OwnerKind;
 use crate::base::prelude::*;
 use crate::base::schema::{claims, filed_claims, files};
 use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
+use crate::owners::enrolment::Way;
 use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
@@ -100,6 +101,7 @@ pub struct NewClaim {
     /// The right holder who is signed in.
     pub holder: Option<OwnerId>,
     pub is_phone_change: bool,
+    pub way: Option<Way>,
 }
 
 #[derive(AsChangeset)]
@@ -255,12 +257,14 @@ pub fn decide(
         == 1)
 }
 
-/// Takes back the confirmation of a claim, so that the same transaction can decide it again.
+/// Takes back the decision on a claim.
 pub fn reopen(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let change = (
         claims::state.eq(ClaimStatus::Open),
         claims::decided_at.eq(None::<Timestamp>),
         claims::roll_id.eq(None::<&str>),
+        claims::reason.eq(None::<RejectionReason>),
+        claims::erase_at.eq(None::<Timestamp>),
     );
     diesel::update(claims::table.find(id)).set(change).execute(conn)?;
     Ok(())

@@ -1,9 +1,12 @@
-//! In-person identity checks of owners.
+//! Identity checks of owners. Each is one staff member's approval.
 
 use crate::base::prelude::*;
 use crate::base::schema::{cast_sessions, erasure_holds, identity_checks, polls_without_checks};
-use crate::ids::{AccountId, CastSessionId, CommunityId, IdentityCheckId, OwnerId, PollId};
-use crate::{Connection, Result, Timestamp, column_enum};
+use crate::ids::{
+    AccountId, CastSessionId, ClaimId, CommunityId, IdentityCheckId, OwnerId, PollId,
+};
+use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
+use yepiao_election::channels::approval::Method;
 
 column_enum! {
     /// Why a check was ended before it expired.
@@ -29,6 +32,11 @@ pub struct CheckRow {
     pub ended: Option<CheckEnd>,
     pub ended_by: Option<AccountId>,
     pub ended_at: Option<Timestamp>,
+    /// The registration that this check approved.
+    pub claim_id: Option<ClaimId>,
+    pub method: Method,
+    /// How often that registration has moved to another phone since the check.
+    pub moves: i64,
 }
 
 pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {
@@ -71,6 +79,47 @@ pub fn list_by_holder(
         .filter(identity_checks::holder.eq(holder))
         .order(identity_checks::number.desc());
     Ok(rows.limit(limit).select(CheckRow::as_select()).load(conn)?)
+}
+
+/// Lists the checks of these owners that nobody has ended, including expired ones.
+pub fn list_current(
+    conn: &mut Connection,
+    community: &CommunityId,
+    holders: &[OwnerId],
+) -> Result<Vec<CheckRow>> {
+    let rows = identity_checks::table
+        .filter(identity_checks::community_id.eq(community))
+        .filter(identity_checks::holder.eq_any(holders))
+        .filter(identity_checks::ended.is_null());
+    Ok(rows.select(CheckRow::as_select()).load(conn)?)
+}
+
+/// Lists the checks of these registrations, newest first.
+pub fn list_by_claims(conn: &mut Connection, claims: &[&ClaimId]) -> Result<Vec<CheckRow>> {
+    let mut found: Vec<CheckRow> = Vec::new();
+    for claims in claims.chunks(BATCH_SIZE) {
+        let rows = identity_checks::table.filter(identity_checks::claim_id.eq_any(claims));
+        found.extend(rows.select(CheckRow::as_select()).load::<CheckRow>(conn)?);
+    }
+
+    found.sort_by_key(|row| std::cmp::Reverse(row.number));
+    Ok(found)
+}
+
+/// Makes a check count for a registration, unless it already has one.
+pub fn set_claim(conn: &mut Connection, id: &IdentityCheckId, claim: &ClaimId) -> Result<()> {
+    let row = identity_checks::table.find(id).filter(identity_checks::claim_id.is_null());
+    diesel::update(row).set(identity_checks::claim_id.eq(claim)).execute(conn)?;
+    Ok(())
+}
+
+/// Records that a check's registration has moved, and ends the old phone's voting sessions.
+pub fn record_move(conn: &mut Connection, id: &IdentityCheckId) -> Result<()> {
+    diesel::update(identity_checks::table.find(id))
+        .set(identity_checks::moves.eq(plus_one(identity_checks::moves)))
+        .execute(conn)?;
+    diesel::delete(cast_sessions::table.filter(cast_sessions::check_id.eq(id))).execute(conn)?;
+    Ok(())
 }
 
 /// Lists the ids of the checks that a witness has made after `since`.

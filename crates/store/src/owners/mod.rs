@@ -3,6 +3,7 @@
 pub mod check_request;
 pub mod claim;
 pub mod code;
+pub mod enrolment;
 pub mod identity_check;
 pub mod message;
 pub mod message_payer;

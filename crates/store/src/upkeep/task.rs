@@ -26,12 +26,17 @@ use crate::{Connection, Result, Timestamp};
 /// The number of open tasks, and the time since which the oldest one has been waiting.
 pub type Backlog = (i64, Option<Timestamp>);
 
-/// Counts the owners' claims that are not decided yet.
+/// Counts the owners' claims that are ready for review.
 pub fn claim_backlog(conn: &mut Connection, community: &CommunityId) -> Result<Backlog> {
-    let rows = claims::table
-        .filter(claims::community_id.eq(community))
-        .filter(claims::state.eq(ClaimStatus::Open));
-    Ok(rows.select((count_star(), min(claims::created_at))).first(conn)?)
+    use crate::base::schema::enrolments::dsl::{
+        community_id, created_at, enrolments, sent_at, state, way,
+    };
+
+    let rows = enrolments
+        .filter(community_id.eq(community))
+        .filter(state.eq(ClaimStatus::Open))
+        .filter(way.is_null().or(sent_at.is_not_null()));
+    Ok(rows.select((count_star(), min(created_at))).first(conn)?)
 }
 
 /// Counts the roll imports that are still open.

@@ -14,9 +14,9 @@ use crate::base::schema::{
     held_receipts, identity_checks, invitations, issues, late_owners, list_comments, list_lines,
     list_shares, list_tables, log_leaves, log_tiles, logs, lost_receipts, mandates, meetings,
     memberships, memos, messages, named_lists, nominations, notices, number_floors, objections,
-    official_totals, older_records, openings, paper_counts, paper_tallies, papers, participation,
-    petition_readings, petitions, photo_rules, poll_agendas, poll_contacts, poll_keys,
-    poll_offices, poll_origins, poll_staff, poll_steps, poll_timers, poll_voters, polls,
+    official_totals, older_records, opened_ballots, openings, paper_counts, paper_tallies, papers,
+    participation, petition_readings, petitions, photo_rules, poll_agendas, poll_contacts,
+    poll_keys, poll_offices, poll_origins, poll_staff, poll_steps, poll_timers, poll_voters, polls,
     polls_without_checks, postings, published_rolls, raisers, releases, restored_logs, results,
     revotes, roll_contacts, roll_imports, roll_mappings, roll_namesakes, roll_overlaps, roll_units,
     roll_words, rolls, rulings, slip_deliveries, slip_deliveries_taken_back, slip_origins,
@@ -52,7 +52,7 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[PollId]) -> Result<()> {
         poll_id = ids,
         [box_scans, envelope_entries, envelope_notes, mandates, memos, papers]
     );
-    delete!(conn, poll_id = ids, [box_ticks, ticked_stairs]);
+    delete!(conn, poll_id = ids, [box_ticks, ticked_stairs, opened_ballots]);
     let slip_ids = slips::table.filter(slips::poll_id.eq_any(ids)).select(slips::id);
     diesel::delete(releases::table.filter(releases::slip_id.eq_any(slip_ids))).execute(conn)?;
     delete!(

@@ -25,7 +25,7 @@ pub struct Ballot {
     pub level: Identification,
     /// Digest of the slip's serial, hexadecimal.
     pub serial_digest: String,
-    /// JSON array of the witnesses' names.
+    /// JSON with the witnesses' names and their approvals.
     pub attested_by: String,
     /// Index of the leaf that voided the ballot.
     pub void_idx: Option<i64>,
@@ -148,7 +148,7 @@ pub struct CastMethod {
     pub level: Identification,
     /// Digest of the slip's serial, hexadecimal.
     pub serial_digest: String,
-    /// JSON array of the witnesses' names.
+    /// JSON with the witnesses' names and their approvals.
     pub attested_by: String,
 }
 

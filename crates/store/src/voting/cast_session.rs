@@ -31,7 +31,7 @@ pub struct CastSession {
     pub attempts: i64,
     /// How the voter's identity was verified.
     pub level: Option<Identification>,
-    /// JSON array of the witnesses' names.
+    /// JSON with the witnesses' names and their approvals.
     pub attested_by: String,
     /// When the voter was identified.
     pub confirmed_at: Option<Timestamp>,

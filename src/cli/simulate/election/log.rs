@@ -1,6 +1,7 @@
 //! Builds the simulated poll's log and records how each vote was submitted.
 
 use yepiao_crypto::hash::Digest;
+use yepiao_election::channels::approval::Approvals;
 use yepiao_election::channels::line::{Channel, Line, minute, serial_digest};
 use yepiao_election::log::leaf::{Entry, Leaf, Nonce, State};
 use yepiao_election::log::replay::{History, Replay};
@@ -100,6 +101,7 @@ impl Log {
                 &serial,
             ),
             attested_by: if is_witnessed { vec!["网格长甲".to_owned()] } else { Vec::new() },
+            approvals: Approvals::default(),
         });
         Ok(())
     }

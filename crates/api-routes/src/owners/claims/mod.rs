@@ -1,10 +1,13 @@
 //! Registration of owners (业主登记): for claimants ([`public`], [`own`]) and for the preparatory
 //! group ([`review`]).
 
+mod enrolment;
 mod own;
 mod public;
+mod queue;
 mod review;
 mod second_review;
+mod state;
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -13,7 +16,9 @@ use yepiao_store::base::file::{File, StoredMediaType};
 
 pub(crate) fn routes(router: &mut Router) {
     public::routes(router);
+    enrolment::routes(router);
     own::routes(router);
+    queue::routes(router);
     review::routes(router);
     second_review::routes(router);
 }

@@ -5,28 +5,27 @@ use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
+use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::state::limits::Submission;
-use yepiao_api::views::claims::to_claimed_unit;
 use yepiao_api::views::rolls::Unit;
-use yepiao_api::{
-    Answer, Body, Call, CommunityPath, PathParams, Public, Rfc3339, Router, add_routes, to_rfc3339,
-};
+use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, Public, Router, add_routes};
 use yepiao_flows::base::fields;
 use yepiao_flows::base::files::Kind;
-use yepiao_flows::owners::claims::{self, ClaimInput};
-use yepiao_flows::voting::late_owners;
+use yepiao_flows::owners::claims::{self, ClaimCredentials, ClaimInput};
+use yepiao_flows::voting::enrolments::own;
 use yepiao_store::ids::FileId;
-use yepiao_store::owners::claim::{ClaimStatus, RejectionReason};
-use yepiao_store::voting::late_owner::LateOwnerState;
+use yepiao_store::owners::claim::Basis;
+use yepiao_store::owners::enrolment::Way;
 use zeroize::Zeroizing;
 
 use crate::owners::claims::StoredFile;
+use crate::owners::claims::state::ClaimState;
 
 /// Path parameters of a claim.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
-struct ClaimNumberPath {
+pub(super) struct ClaimNumberPath {
     /// The claim's number.
-    number: String,
+    pub(super) number: String,
 }
 
 /// Path parameters of a claim's document.
@@ -39,7 +38,7 @@ struct ClaimFilePath {
     file: FileId,
 }
 
-/// A claim by somebody who is missing from the roll or wrongly listed.
+/// An owner's registration.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewClaim {
@@ -53,9 +52,14 @@ struct NewClaim {
     #[schema(value_type = Option<String>, max_length = 20)]
     phone: Option<Zeroizing<String>>,
     /// The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决,
-    /// `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记.
+    /// `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记. The default is
+    /// `certificate`.
     #[schema(example = "certificate")]
-    basis: String,
+    basis: Option<String>,
+    /// Send this to enrol the phone for voting. With `photo`, the owner sends a photo of her ID card
+    /// next. With `live`, staff check her in person or by video. With `no_slip`, two of them do, and
+    /// she then needs no slip. Without it, the claim only corrects the roll.
+    way: Option<Way>,
     /// Further remarks.
     #[schema(value_type = Option<String>, max_length = 500)]
     note: Option<Zeroizing<String>>,
@@ -78,42 +82,16 @@ struct CreatedClaim {
     /// The secret that gives access to the claim. Send it in the `Yepiao-Secret` header.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
-}
-
-/// The state of a claim.
-#[derive(Serialize, ToSchema)]
-struct ClaimState {
-    number: String,
-    state: ClaimStatus,
-    unit: Unit,
-    /// Whether the claim only requests a phone number change.
-    is_phone_change: bool,
-    /// The deadline for staff to answer. Present only for a pending phone number change.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = Date, nullable = false)]
-    due_on: Option<String>,
-    created_at: Rfc3339,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    decided_at: Option<Rfc3339>,
-    /// Reason for a rejection.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    reason: Option<RejectionReason>,
-    /// Whether the claimant may vote in a running poll that was announced before the claim.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    second_review: Option<LateOwnerState>,
-    /// Present and true if the unit has no vote in a running poll, because that poll's roll was
-    /// frozen without it.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
-    left_out: bool,
-    /// The preparatory group's answer.
+    /// Present if you sent `way`. Only this key can change the registration or open a ballot, and
+    /// `secret` only shows its status. Browsers also get it as a cookie.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
-    answer: Option<Zeroizing<String>>,
-    files: Vec<StoredFile>,
+    key: Option<Zeroizing<String>>,
+    /// Present if you sent `way`. For her photo, the owner writes 业主投票 and these six digits on a
+    /// note, signs it and lays it over the portrait on her ID card.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false, example = "482915")]
+    code: Option<Zeroizing<String>>,
 }
 
 pub(super) fn routes(router: &mut Router) {
@@ -128,8 +106,8 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Register as an owner.
 ///
-/// Owners use this if they are missing from the roll, are listed incorrectly, or have a new phone
-/// number. The reply does not reveal who is on the roll. If you send an owner's pass in the
+/// Owners use this to vote by phone, or if they are missing from the roll, are listed incorrectly or
+/// have a new phone number. The reply does not reveal who is on the roll. If you send an owner's pass in the
 /// `Yepiao-Secret` header, the claim appears on that owner's My Home page.
 #[utoipa::path(
     post,
@@ -144,26 +122,36 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Claim);
     let owner_pass = call.secret();
+    let cookie = VisitorCookie::of_registrations(&call);
 
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let NewClaim { unit, name, phone, basis, note, is_phone_change, phone_pass } =
+        let NewClaim { unit, name, phone, basis, way, note, is_phone_change, phone_pass } =
             body.read()?;
+        way.map(|way| own::check_way(ctx, &path.community, way)).transpose()?;
+
+        let basis = basis.map(|basis| fields::parse_enum("basis", &basis)).transpose()?;
         let input = ClaimInput {
             unit: unit.into(),
             name,
             phone,
-            basis: fields::parse_enum("basis", &basis)?,
+            basis: basis.unwrap_or(Basis::Certificate),
+            way,
             note,
             is_phone_change: is_phone_change.unwrap_or_default(),
             phone_pass,
             owner_pass: owner_pass.clone(),
         };
 
-        let created_claim = claims::submit(ctx, &path.community, input, submitter)?;
-        Ok(Ok(reply::json(
-            201,
-            &CreatedClaim { number: created_claim.number.grouped(), secret: created_claim.secret },
-        )?))
+        let ClaimCredentials { number, secret, key, code } =
+            claims::submit(ctx, &path.community, input, submitter)?;
+        let key_secret = key.as_ref().map(|key| key.secret.clone());
+        let created = CreatedClaim { number: number.grouped(), secret, key: key_secret, code };
+
+        let response = reply::json(201, &created)?;
+        Ok(Ok(match key {
+            Some(key) => cookie.set(response, &path.community, &key.to_cookie(), ctx.now),
+            None => response,
+        }))
     })
     .await
 }
@@ -179,7 +167,7 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The claim's secret, a pass for its phone, or its owner's pass"
+            description = "The claim's key or secret, a pass for its phone, or its owner's pass"
         )
     ),
     responses((status = 200, description = "The claim's state", body = ClaimState))
@@ -189,24 +177,8 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
     let secret = call.secret();
 
     let state = call.query_anonymous_value(move |ctx| {
-        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
-        let (person, files) = claims::load_private_data(ctx, &claim)?;
-        let reviews = late_owners::list_reviews(ctx, &claim)?;
-        let state = ClaimState {
-            second_review: reviews.first().map(|change| change.row.state),
-            left_out: late_owners::is_left_out(ctx, &claim)?,
-            due_on: claims::find_due_day(&claim).map(|day| day.to_string()),
-            unit: to_claimed_unit(&claim),
-            number: claim.number,
-            is_phone_change: claim.is_phone_change,
-            state: claim.state,
-            created_at: to_rfc3339(claim.created_at),
-            decided_at: claim.decided_at.map(to_rfc3339),
-            reason: claim.reason,
-            answer: person.and_then(|person| person.answer),
-            files: files.into_iter().map(StoredFile::from).collect(),
-        };
-        reply::json(200, &state)
+        let (claim, proof) = claims::find_by_secret(ctx, &path.number, &secret)?;
+        reply::json(200, &ClaimState::load(ctx, claim, proof)?)
     });
     Ok(reply::send(state.await?))
 }
@@ -225,7 +197,7 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The claim's secret, a pass for its phone, or its owner's pass"
+            description = "The claim's key or secret, a pass for its phone, or its owner's pass"
         )
     ),
     request_body(
@@ -239,14 +211,14 @@ async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Pay
     let number = path.number.clone();
     let secret = call.secret();
     let upload = call.receive_visitor_upload(payload, Kind::Claim, move |ctx| {
-        let claim = claims::find_by_secret(ctx, &number, &secret)?;
+        let (claim, _) = claims::find_to_change(ctx, &number, &secret)?;
         Ok(claims::check_accepts_document(ctx, &claim)?)
     });
     let upload = upload.await?;
 
     let secret = call.secret();
     let stored = call.write_anonymous_value(move |ctx| {
-        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        let (claim, _) = claims::find_to_change(ctx, &path.number, &secret)?;
         reply::json(201, &StoredFile::from(claims::add_document(ctx, &claim, &upload)?))
     });
     Ok(reply::send(stored.await?))
@@ -263,7 +235,7 @@ async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Pay
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The claim's secret, or a pass for its phone"
+            description = "The claim's key if it has one, or else its secret or a pass for its phone"
         )
     ),
     responses((status = 204, description = "Deleted"))
@@ -279,9 +251,10 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     Ok(reply::send(reply::no_content()))
 }
 
-/// Withdraw an undecided claim.
+/// Withdraw a claim.
 ///
-/// Its personal data are erased immediately.
+/// Its personal data are erased immediately. One that enrols a phone can also be withdrawn after
+/// its approval, but it is kept as evidence if it has opened a ballot or changed the roll.
 #[utoipa::path(
     delete,
     path = "/api/v1/public/claims/{number}",
@@ -292,7 +265,7 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The claim's secret, or a pass for its phone"
+            description = "The claim's key if it has one, or else its secret or a pass for its phone"
         )
     ),
     responses((status = 204, description = "Withdrawn"))

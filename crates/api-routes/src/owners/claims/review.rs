@@ -5,6 +5,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::claims::SecondReview;
+use yepiao_api::views::identity_checks::AdvanceCheck;
+use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::unusual_values::UnusualValue;
 use yepiao_api::views::voters::Claim;
 use yepiao_api::{
@@ -18,14 +20,17 @@ use yepiao_election::language::Text;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
 use yepiao_flows::owners::claims::{self, DocumentData, RollChange};
 use yepiao_flows::owners::rolls::{Owner, UnitContent};
+use yepiao_flows::voting::enrolments::review::{self, Approval, EnrolmentReview};
 use yepiao_flows::voting::late_owners;
 use yepiao_flows::{Context, Error, FieldError, Permission, Refusal};
 use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim;
+use yepiao_store::owners::enrolment::Way;
 use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
 use crate::owners::claims::StoredFile;
+use crate::owners::claims::state::RegistrationStage;
 
 /// Path parameters of a claim.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -99,6 +104,62 @@ struct ClaimDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     area_centi_m2: Option<u64>,
+    /// Present if the claim enrols a phone.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    enrolment: Option<EnrolmentDetails>,
+}
+
+/// What a reviewer needs to enrol a phone.
+#[derive(Serialize, ToSchema)]
+struct EnrolmentDetails {
+    way: Way,
+    stage: RegistrationStage,
+    /// The ID card with the note. Download it like the claim's files.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    photo: Option<StoredFile>,
+    /// Why you may not see the photo. `photo` and `code` are then missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    photo_hidden: Option<BilingualText>,
+    /// The six digits that the note must show.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false)]
+    code: Option<Zeroizing<String>>,
+    /// Whether another phone is enrolled for this owner.
+    is_repeat: bool,
+    /// The photo with which that phone was enrolled.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    earlier_photo: Option<StoredFile>,
+    /// The only number on which a call counts as a live check. If it is missing, use video.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false)]
+    number_to_call: Option<Zeroizing<String>>,
+    live_approvals: usize,
+    /// Its approvals, newest first.
+    checks: Vec<AdvanceCheck>,
+}
+
+impl EnrolmentDetails {
+    fn new(review: EnrolmentReview) -> Option<Self> {
+        let EnrolmentReview { standing, photo, photo_refusal, .. } = review;
+        let hidden = photo_refusal.filter(|_| photo.is_some());
+
+        Some(Self {
+            way: standing.enrolment.way?,
+            stage: standing.stage().into(),
+            photo: photo.filter(|_| hidden.is_none()).map(StoredFile::from),
+            photo_hidden: hidden.map(|refusal| refusal.describe().text.into()),
+            code: review.code,
+            is_repeat: review.is_repeat,
+            earlier_photo: review.earlier_photo.map(|photo| photo.file.into()),
+            number_to_call: review.number_to_call,
+            live_approvals: standing.count_live_approvals(),
+            checks: standing.checks.into_iter().map(AdvanceCheck::from).collect(),
+        })
+    }
 }
 
 /// A claimant's personal data.
@@ -129,7 +190,7 @@ struct Rejection {
     reason: String,
     /// The answer for the claimant.
     #[schema(min_length = 1, max_length = 500)]
-    answer: String,
+    answer: Option<String>,
     /// Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
     /// roll and any replaced owners return. A unit that the claim added is removed.
     undo: Option<bool>,
@@ -140,15 +201,16 @@ struct Rejection {
 #[serde(deny_unknown_fields)]
 struct Confirmation {
     /// The version of the roll on which the decision is based: the `base` that was shown with the
-    /// claim. Omit it if there is no roll yet. `new_unit` then starts one, which needs
+    /// claim. You need it only with `becomes`. Omit it if there is no roll yet. `new_unit` then starts one, which needs
     /// `PUT …/roll/official-totals` before any vote.
     #[schema(value_type = Option<String>, max_length = 40)]
     base: Option<RollId>,
     /// How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
     /// `replaces` replaces one or all right holders, and `new_unit` adds a unit. `identifies`
-    /// names an owner who was unknown, which requires an uploaded file or `certificate`.
+    /// names an owner who was unknown, which requires an uploaded file or `certificate`. Omit it to
+    /// approve the photo of an owner who is already listed.
     #[schema(example = "joins")]
-    becomes: String,
+    becomes: Option<String>,
     /// For `replaces`: the name of the holder to replace. If omitted, all holders are replaced.
     #[schema(value_type = Option<String>, max_length = 60)]
     instead_of: Option<Zeroizing<String>>,
@@ -172,7 +234,7 @@ struct Confirmation {
     confirm: Vec<UnusualValue>,
     /// The answer for the claimant.
     #[schema(min_length = 1, max_length = 500)]
-    answer: String,
+    answer: Option<String>,
 }
 
 /// A unit to be added to the roll.
@@ -252,7 +314,7 @@ fn to_unit_address(claim: &claim::Claim) -> UnitAddress {
 }
 
 impl Confirmation {
-    fn to_roll_change(&self) -> Result<RollChange, Refusal> {
+    fn to_roll_change(&self, becomes: &str) -> Result<RollChange, Refusal> {
         let missing = |field| Refusal::Field { field, reason: FieldError::Empty };
         let document = DocumentData {
             id_number: self.id_number.clone(),
@@ -262,7 +324,7 @@ impl Confirmation {
             confirmed: self.confirm.iter().copied().map(Into::into).collect(),
         };
 
-        Ok(match self.becomes.as_str() {
+        Ok(match becomes {
             "contact" => RollChange::UpdateContact,
             "joins" => RollChange::AddOwner(document),
             "identifies" => RollChange::IdentifyOwner(document),
@@ -297,8 +359,8 @@ pub(super) fn routes(router: &mut Router) {
         list_claims: Access::community(Permission::SeeClaims).read_only(),
         show_claim: Access::community(Permission::SeeClaims),
         download_file: Access::community(Permission::SeeClaims),
-        confirm_claim: Access::community(Permission::DecideClaims),
-        reject_claim: Access::community(Permission::DecideClaims),
+        confirm_claim: Access::community(Permission::ReviewClaims),
+        reject_claim: Access::community(Permission::ReviewClaims),
     });
 }
 
@@ -339,7 +401,7 @@ fn list_claims(call: StaffCall, query: QueryParams<ListQuery<claim::Claim>>) -> 
 )]
 fn show_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
-        let details = claims::get_details(ctx, access, &path.claim)?;
+        let (details, enrolment) = review::look(ctx, access, &path.claim)?;
         let version = details.claim.version;
 
         let names: Vec<String> = details
@@ -376,6 +438,7 @@ fn show_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
                 .as_ref()
                 .map(|UnitContent { owners, .. }| owners.iter().map(to_roll_holder).collect()),
             area_centi_m2: details.unit.map(|unit| unit.area),
+            enrolment: EnrolmentDetails::new(enrolment),
         };
         Ok(reply::with_version(reply::json(200, &view)?, version))
     })
@@ -400,14 +463,17 @@ fn show_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
 )]
 async fn download_file(call: StaffCall, path: PathParams<ClaimFilePath>) -> Answer {
     let (row, bytes) = call
-        .write_value(move |ctx, access| Ok(claims::get_file(ctx, access, &path.claim, &path.file)?))
+        .write_value(move |ctx, access| {
+            Ok(review::open_file(ctx, access, &path.claim, &path.file)?)
+        })
         .await?;
     Ok(reply::file(row.media.as_str(), &row.id, &bytes))
 }
 
-/// Confirm a claim and create a new version of the roll.
+/// Confirm a claim.
 ///
-/// Only the preparatory group may do this.
+/// If it has a photo, this enrols its phone for 180 days. Compare the photo with the name, the code
+/// and the roll's ID characters first. Only the preparatory group may change the roll.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/claims/{claim}/confirm",
@@ -430,15 +496,14 @@ fn confirm_claim(
         let version = version?;
         let request = body.read()?;
 
-        let row = claims::confirm(
-            ctx,
-            access,
-            &path.claim,
+        let change = request.becomes.as_deref().map(|becomes| request.to_roll_change(becomes));
+        let approval = Approval {
             version,
-            request.base.as_ref(),
-            &request.to_roll_change()?,
-            &request.answer,
-        )?;
+            base: request.base.as_ref(),
+            change: change.transpose()?,
+            answer: request.answer.as_deref(),
+        };
+        let row = review::approve(ctx, access, &path.claim, &approval)?;
 
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
@@ -447,7 +512,8 @@ fn confirm_claim(
 
 /// Reject a claim with a reason.
 ///
-/// Only the preparatory group may do this.
+/// If it enrols a phone, its owner can retake the photo, and a colleague can still approve it.
+/// Supervisors may reject only such claims.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/claims/{claim}/reject",
@@ -470,8 +536,13 @@ fn reject_claim(
         let version = version?;
         let Rejection { reason, answer, undo } = body.read()?;
 
-        let reject = if undo == Some(true) { claims::undo } else { claims::reject };
-        let row = reject(ctx, access, &path.claim, version, &reason, &answer)?;
+        let rejection = review::Rejection {
+            version,
+            reason: &reason,
+            answer: answer.as_deref(),
+            undo: undo == Some(true),
+        };
+        let row = review::reject(ctx, access, &path.claim, &rejection)?;
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
     })

@@ -101,6 +101,11 @@ struct VotingSession {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     is_owner_change_pending: bool,
+    /// When staff last approved a phone for one of this flat's owners. Show it, so that an owner who
+    /// did not register can object.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    approved_at: Option<Rfc3339>,
     /// When the session expires if no second factor is confirmed.
     expires_at: Rfc3339,
     voter: SlipVoter,
@@ -231,14 +236,13 @@ struct SecondFactor {
     typed: Zeroizing<String>,
 }
 
-/// A voting session, with the tokens of the owners whose identity was checked in person on this
-/// phone.
+/// A voting session, with the proofs that staff have approved this phone.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct CheckedPasses {
     #[schema(value_type = String, max_length = 64)]
     session: Zeroizing<String>,
-    /// Secrets from `GET …/owner/resume`.
+    /// The keys of registrations, or secrets from `GET …/owner/resume`. At most eight are read.
     #[schema(value_type = Vec<String>, max_items = 4)]
     passes: Vec<Zeroizing<String>>,
 }
@@ -413,6 +417,7 @@ async fn begin_session(
         levels: levels.collect(),
         lacks_phone: started.lacks_phone.then_some(true),
         is_owner_change_pending: started.is_owner_change_pending,
+        approved_at: started.approved_at.map(to_rfc3339),
         expires_at: to_rfc3339(started.expires_at),
         voter: SlipVoter {
             building: started.voter.building,
@@ -495,10 +500,10 @@ async fn confirm_code(
     token_response(&call, &path.poll, voter)
 }
 
-/// Confirm the voter's identity with an in-person check made in advance.
+/// Confirm the voter's identity with an approved registration or an earlier check.
 ///
-/// Returns a voting token with the level `witness`. Owner tokens from an SMS sign-in are never
-/// accepted.
+/// Returns a voting token with the level `witness`, `photo` or `two_witnesses`. Owner tokens from
+/// an SMS sign-in are never accepted.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/check",

@@ -1,4 +1,4 @@
-//! Listing and revoking a community's in-person checks.
+//! Listing and revoking a community's identity checks.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -12,6 +12,7 @@ use yepiao_api::{
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::masked_name;
+use yepiao_enums::TextEnum as _;
 use yepiao_flows::Permission;
 use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
 use yepiao_flows::voting::casting::ballot_access;
@@ -19,7 +20,7 @@ use yepiao_store::Timestamp;
 use yepiao_store::ids::IdentityCheckId;
 use yepiao_store::owners::identity_check;
 
-use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_list};
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
@@ -27,6 +28,13 @@ pub(super) fn routes(router: &mut Router) {
         revoke_checks: Access::community(Permission::Conduct),
     });
 }
+
+const METHOD_LABELS: &[(&str, Text)] = &[
+    ("in_person", ["当面", "In person"]),
+    ("video", ["视频", "By video"]),
+    ("call", ["电话", "By phone"]),
+    ("photo", ["照片", "By photo"]),
+];
 
 impl ListRow for Check {
     const NAME: &'static str = "identity-checks";
@@ -42,6 +50,7 @@ impl ListRow for Check {
         Column(["房号", "Flat"], |check| Cell::Text(check.owner.unit.to_string())),
         Column(["业主", "Owner"], |check| Cell::Text(masked_name(&check.owner.name, None))),
         Column(["核验人", "Checked by"], |check| Cell::text(&check.witness_name)),
+        Column(["方式", "Method"], |check| label_cell(METHOD_LABELS, check.row.method.as_str())),
         Column(["时间", "Time"], |check| Cell::Time(check.row.checked_at)),
         Column(["情况", "Status"], Self::state_cell),
     ];
@@ -102,7 +111,7 @@ struct RevokedChecks {
     count: usize,
 }
 
-/// List the community's in-person checks.
+/// List the community's identity checks.
 ///
 /// Only the chair, members and supervisors may do this.
 #[utoipa::path(
@@ -134,7 +143,7 @@ fn list_checks(call: StaffCall, query: QueryParams<ListQuery<Check>>) -> Pending
     })
 }
 
-/// Revoke an in-person check, or all checks by one witness.
+/// Revoke an identity check, or all checks by one witness.
 ///
 /// Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
 /// that have been cast stay counted unless you void them.

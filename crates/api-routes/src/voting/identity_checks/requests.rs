@@ -13,7 +13,9 @@ use yepiao_api::{
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks::requests;
 use yepiao_flows::owners::remembered;
+use yepiao_flows::owners::rolls::unknown;
 use yepiao_flows::voting::check_offer;
+use yepiao_flows::{FieldError, Refusal};
 use zeroize::Zeroizing;
 
 pub(super) fn routes(router: &mut Router) {
@@ -24,7 +26,7 @@ pub(super) fn routes(router: &mut Router) {
     });
 }
 
-/// Where owners can be checked in person.
+/// How owners can register and be checked.
 #[derive(Default, Serialize, ToSchema)]
 struct CheckOffer {
     /// False if the community has no roll, or has neither a running poll nor anybody who can check
@@ -37,16 +39,29 @@ struct CheckOffer {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     contact: Option<PollContact>,
+    /// The id of the running poll that is closest to voting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    poll: Option<String>,
+    /// Whether owners can register with a photo now. Photos close 24 hours before voting ends.
+    takes_photos: bool,
+    /// Whether two live approvals replace the slip in the current poll.
+    gives_links: bool,
+    /// Whether the roll has so few names that everybody should add proof of ownership.
+    needs_proof: bool,
 }
 
-/// The flat and name of an owner who wants to be checked.
+/// The owner who wants to be checked. Send either `key`, or `unit` and `name`.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewCheckRequest {
-    unit: Unit,
+    /// The key of the registration that the check is to approve.
+    #[schema(value_type = Option<String>, max_length = 300)]
+    key: Option<Zeroizing<String>>,
+    unit: Option<Unit>,
     /// The name as written on the roll.
-    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
-    name: Zeroizing<String>,
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 60, example = "王小明")]
+    name: Option<Zeroizing<String>>,
 }
 
 /// A request that is waiting for a witness.
@@ -82,7 +97,7 @@ struct CheckProgress {
     pass: Option<Zeroizing<String>>,
 }
 
-/// Find out who can check an owner in person.
+/// Find out how owners can register, and who can check them.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/check-offer",
@@ -92,17 +107,25 @@ struct CheckProgress {
 )]
 fn show_check_offer(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
+        let general = CheckOffer {
+            takes_photos: check_offer::takes_photos(ctx, &path.community)?,
+            needs_proof: unknown::is_mostly_nameless(ctx, &path.community)?,
+            ..CheckOffer::default()
+        };
         let view = check_offer::find(ctx, &path.community)?.map(|offer| CheckOffer {
             is_available: true,
             opens_ballot: offer.opens_ballot,
             witnesses: offer.witnesses,
             contact: offer.contact.as_ref().map(PollContact::from),
+            poll: offer.poll.map(String::from),
+            gives_links: offer.gives_links,
+            ..general
         });
-        reply::json(200, &view.unwrap_or_default())
+        reply::json(200, &view.unwrap_or(general))
     })
 }
 
-/// Ask to be checked in person, as an owner.
+/// Ask for a live check, as an owner.
 ///
 /// The request is valid for ten minutes. The response does not reveal whether the flat or the name
 /// is on the roll.
@@ -121,9 +144,16 @@ async fn request_check(
 ) -> Answer {
     call.check_attempt_limit()?;
     let response = call.write_anonymous_value(move |ctx| {
-        let NewCheckRequest { unit, name } = body.read()?;
-        let identity = ClaimedIdentity { unit: unit.into(), name };
-        let request = requests::create(ctx, &path.community, &identity)?;
+        let missing = |field| Refusal::Field { field, reason: FieldError::Empty };
+        let NewCheckRequest { key, unit, name } = body.read()?;
+        let request = match key {
+            Some(key) => requests::create_for_registration(ctx, &path.community, &key)?,
+            None => {
+                let unit = unit.ok_or(missing("unit"))?.into();
+                let identity = ClaimedIdentity { unit, name: name.ok_or(missing("name"))? };
+                requests::create(ctx, &path.community, &identity, None)?
+            }
+        };
 
         let view = CheckRequest {
             serial: request.serial,

@@ -6,11 +6,12 @@ use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{Access, Body, CommunityPath, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_election::channels::approval::Method;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::advance_check::{self, Step};
 use yepiao_flows::voting::casting::ballot_access;
 use yepiao_flows::voting::check_offer;
-use yepiao_flows::{Permission, Refusal};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
@@ -27,6 +28,17 @@ struct CheckSerial {
     /// The twelve digits on the owner's screen.
     #[schema(max_length = 64, example = "5820 4719 3366")]
     serial: String,
+    /// How you checked the owner. The default is `in_person`. For `call`, you must have dialled the
+    /// claim's `number_to_call` yourself.
+    method: Option<LiveMethod>,
+}
+
+#[derive(Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum LiveMethod {
+    InPerson,
+    Video,
+    Call,
 }
 
 /// The flat and full name, as written on the newest roll.
@@ -41,17 +53,24 @@ struct OwnerToCheck {
 }
 
 /// Applies the rules of a running poll that accepts checks, if there is one.
-fn run_step(call: StaffCall, body: Body<CheckSerial>, step: Step) -> PendingAnswer {
+fn run_step(
+    call: StaffCall,
+    body: Body<CheckSerial>,
+    to_step: fn(Method) -> Step,
+) -> PendingAnswer {
     call.write_or_refuse(body.raw_bytes(), move |ctx, access| {
-        let CheckSerial { serial } = body.read()?;
+        let CheckSerial { serial, method } = body.read()?;
+        let step = to_step(match method {
+            None | Some(LiveMethod::InPerson) => Method::InPerson,
+            Some(LiveMethod::Video) => Method::Video,
+            Some(LiveMethod::Call) => Method::Call,
+        });
 
         let poll = check_offer::find_governing_poll(ctx, access)?;
         let mut poll_access = None;
-        if let Some(running) = &poll {
-            if !access.has_permission(Permission::Attest) {
-                return Err(Refusal::NotServing.into());
-            }
-
+        if let Some(running) = &poll
+            && !access.has_permission(Permission::ReviewClaims)
+        {
             let caller = access.caller();
             let community = access.community();
             poll_access =
@@ -78,7 +97,8 @@ fn run_step(call: StaffCall, body: Body<CheckSerial>, step: Step) -> PendingAnsw
 /// See which owner is asking to be checked.
 ///
 /// Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
-/// only that poll's tellers and canvassers may. The access is recorded in the audit log.
+/// that poll's tellers and canvassers may. The chair, members and supervisors may always check an
+/// owner who has registered. The access is recorded in the audit log.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/check-requests/look",
@@ -88,13 +108,14 @@ fn run_step(call: StaffCall, body: Body<CheckSerial>, step: Step) -> PendingAnsw
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn look_up_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
-    run_step(call, body, Step::LookUp)
+    run_step(call, body, |_| Step::LookUp)
 }
 
 /// Confirm an owner's identity in advance.
 ///
 /// Compare the owner's identity document with the roll first. For the next 180 days, the owner can
-/// use the same browser to sign in and to vote with their slip. This replaces their previous check.
+/// use the same browser to sign in and to vote with their slip. This signs out their other phones.
+/// If a colleague confirms the same registration too, the owner needs no slip.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/check-requests/confirm",
@@ -117,5 +138,5 @@ fn confirm_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn decline_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
-    run_step(call, body, Step::Decline)
+    run_step(call, body, |_| Step::Decline)
 }

@@ -169,9 +169,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 fn add_approvals(lines: &mut [Line], approvals: Vec<Approval>) -> Result<(), RecordFault> {
     let mut approvals = approvals.into_iter().peekable();
     for line in &mut *lines {
-        let is_its_own = |one: &Approval| one.index == line.index && !one.attested_by.is_empty();
-        line.attested_by =
-            approvals.next_if(is_its_own).map_or_else(Vec::new, |one| one.attested_by);
+        if let Some(own) = approvals.next_if(|one| one.index == line.index && one.has_content()) {
+            line.attested_by = own.attested_by;
+            line.approvals = own.approvals;
+        }
     }
 
     match approvals.next() {

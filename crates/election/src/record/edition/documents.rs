@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_crypto::ed25519::VerifyingKey;
 use yepiao_crypto::hash::Digest;
 
+use crate::channels::approval::Approvals;
 use crate::disclosure::{Effect, Facts, Statement};
 use crate::head_counts::InHeadCounts;
 use crate::jws::{self, Format, JwsFault};
@@ -77,6 +78,15 @@ impl PublicSupplement {
 pub(crate) struct Approval {
     pub(crate) index: u64,
     pub(crate) attested_by: Vec<String>,
+    #[serde(flatten)]
+    pub(crate) approvals: Approvals,
+}
+
+impl Approval {
+    /// Whether it says more than a missing entry would.
+    pub(crate) fn has_content(&self) -> bool {
+        !self.attested_by.is_empty() || self.approvals != Approvals::default()
+    }
 }
 
 pub(crate) fn open_approvals(bytes: &[u8], key: &VerifyingKey) -> Result<Vec<Approval>, JwsFault> {

@@ -171,10 +171,13 @@ impl<'k> Publisher<'k> {
 
     /// Signs `exact/approvals.jws`, which has the witnesses of these lines.
     pub fn approvals(&self, lines: &[Line]) -> Result<String, PublishError> {
-        let witnessed = lines.iter().filter(|line| !line.attested_by.is_empty());
-        let approvals: Vec<Approval> = witnessed
-            .map(|line| Approval { index: line.index, attested_by: line.attested_by.clone() })
-            .collect();
+        let to_approval = |line: &Line| Approval {
+            index: line.index,
+            attested_by: line.attested_by.clone(),
+            approvals: line.approvals.clone(),
+        };
+        let approvals: Vec<Approval> =
+            lines.iter().map(to_approval).filter(Approval::has_content).collect();
         Ok(jws::sign_as(APPROVALS, self.certificate_key, &approvals)?)
     }
 

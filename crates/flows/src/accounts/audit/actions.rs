@@ -332,7 +332,11 @@ actions! {
         VoterAttested => ("voting.voter_attested", ["确认业主身份", "Voter's identity confirmed"]),
         OwnerChecked => (
             "voting.owner_checked",
-            ["事先当面核验了一位业主", "Owner's identity checked in advance"]
+            ["事先核验了一位业主", "Owner's identity checked in advance"]
+        ),
+        LinkDelivered => (
+            "slips.link_delivered",
+            ["两人核对后，选票链接送达业主的手机", "Ballot link delivered after two live approvals"]
         ),
         CheckDeclined => (
             "voting.check_declined",
@@ -357,6 +361,7 @@ actions! {
         ClaimMade => ("claim.made", ["业主提交登记", "Owner registration submitted"]),
         /// A claimant withdrew a claim.
         ClaimWithdrawn => ("claim.withdrawn", ["业主撤回登记", "Owner registration withdrawn"]),
+        ClaimMoved => ("claim.moved", ["业主把登记换到另一部手机", "Registration moved to another phone"]),
         ClaimConfirmed => ("claim.confirmed", ["确认业主登记", "Owner registration confirmed"]),
         LookedAtOwnerChanges => (
             "looked.owner_changes",
@@ -422,6 +427,7 @@ actions! {
         ),
         /// Somebody viewed a claim's personal data or documents.
         LookedAtClaim => ("looked.claim", ["查看业主登记的材料", "Viewed an owner registration"]),
+        LookedAtIdPhoto => ("looked.id_photo", ["查看业主的身份证照片", "Viewed an owner's ID photo"]),
         /// Somebody viewed a staff member's contact data.
         LookedAtContact => (
             "looked.staff_contact",

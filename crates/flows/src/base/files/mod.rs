@@ -32,6 +32,8 @@ pub(crate) const CONTENT_COLUMN: &str = "file_contents.sealed";
 pub enum Kind {
     /// Evidence for an owner's claim.
     Claim,
+    /// An ID card with a handwritten note, which enrols an owner's phone.
+    IdPhoto,
     /// A photo that shows what an issue is about.
     Issue,
     /// A nominee's photo.
@@ -57,9 +59,9 @@ impl Kind {
     /// Converts this kind to the value that the database stores.
     const fn owner_kind(self) -> OwnerKind {
         match self {
-            // Issue photos are also evidence uploaded by visitors. They can share this value
-            // because claim ids and issue ids never collide.
-            Self::Claim | Self::Issue => OwnerKind::Claim,
+            // These are all evidence uploaded by visitors. They can share this value because their
+            // owner ids never collide.
+            Self::Claim | Self::IdPhoto | Self::Issue => OwnerKind::Claim,
             Self::Nomination => OwnerKind::Nomination,
             Self::Posting => OwnerKind::Posting,
             // SQLite cannot alter the column's CHECK constraint, so these kinds share one value.
@@ -75,6 +77,7 @@ impl Kind {
     const fn max_files(self) -> i64 {
         match self {
             Self::Claim => 6,
+            Self::IdPhoto => 1,
             Self::Issue => 3,
             // Two files are needed: the current photo and its replacement.
             Self::Nomination => 2,
@@ -90,7 +93,7 @@ impl Kind {
     /// How much of the community's quota a file of this kind may fill.
     const fn allowance(self) -> Allowance {
         match self {
-            Self::Claim | Self::Issue => Allowance::Visitor,
+            Self::Claim | Self::IdPhoto | Self::Issue => Allowance::Visitor,
             Self::Nomination | Self::Posting | Self::Document | Self::ListScan | Self::Annex => {
                 Allowance::Staff
             }
@@ -117,7 +120,7 @@ impl Kind {
             | Self::ListScan
             | Self::Annex => 2400,
             Self::Issue => 1600,
-            Self::Nomination => 1200,
+            Self::IdPhoto | Self::Nomination => 1200,
         }
     }
 }

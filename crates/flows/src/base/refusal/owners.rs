@@ -149,6 +149,88 @@ refusal_table! {
         "claim_unknown",
         ["没有这个登记，或者口令不对", "This registration was not found, or its secret is wrong"]
     ),
+    /// A receipt was sent where the registration's key is needed.
+    RegistrationKeyNeeded => (
+        403,
+        "registration_key_needed",
+        [
+            "回执只能查看进度。请用登记时的那部手机，或者先把登记换到这部手机",
+            "A receipt only shows the status. Use the phone that registered, or move the registration to this one"
+        ]
+    ),
+    RegistrationMoved => (
+        410,
+        "registration_moved",
+        [
+            "这个登记已经换到另一部手机。不是您换的，请重新登记，并告诉工作人员",
+            "This registration has moved to another phone. If you did not move it, register again and tell the staff"
+        ]
+    ),
+    MoveCodeWrong => (
+        403,
+        "move_code_wrong",
+        [
+            "数字不对。请照登记时手写的纸条填 6 位数字；纸条找不到了，请重新登记",
+            "That is not the code. Enter the six digits from your handwritten note, or register again if you have lost it"
+        ]
+    ),
+    MoveLocked => (
+        409,
+        "move_locked",
+        [
+            "数字错了 5 次，这个登记不能再换手机。原来的手机还能用；要用这部手机，请重新登记",
+            "After five wrong codes, this registration cannot move. The original phone still works. To use this one, register again"
+        ]
+    ),
+    PhotoMissing => (
+        409,
+        "photo_missing",
+        [
+            "这个登记没有照片。请等业主上传，或者当面、视频核对",
+            "This registration has no photo. Wait for the owner to send one, or check them in person or by video"
+        ]
+    ),
+    /// No running poll accepts photos, or voting ends within a day.
+    PhotosNotOffered => (
+        409,
+        "photos_not_offered",
+        [
+            "现在不能用照片登记。请找工作人员当面或视频核对，或者用纸质选票",
+            "You cannot register with a photo now. Ask staff to check you in person or by video, or vote on paper"
+        ]
+    ),
+    PhotoNotInQueue => (
+        403,
+        "photo_not_in_queue",
+        [
+            "这张照片已经核对过，只有监督人员能再看",
+            "This photo has been reviewed, so only a supervisor can see it now"
+        ]
+    ),
+    ChairPrintsSlips => (
+        403,
+        "chair_prints_slips",
+        [
+            "通知单由负责人打印，所以负责人核对的业主不能投票。请其他成员或监督人员核对",
+            "The chair prints the slips, so owners whom the chair approves could not vote. Ask a member or a supervisor"
+        ]
+    ),
+    ReviewerBarred => (
+        403,
+        "reviewer_barred",
+        [
+            "您在这次表决中需要回避，不能核对业主身份。请另一位工作人员来",
+            "You have a conflict of interest in this poll, so you cannot approve owners. Ask a colleague"
+        ]
+    ),
+    HomeNeedsSlip => (
+        403,
+        "home_needs_slip",
+        [
+            "用照片登记的，扫通知单打开选票以后才能进“我家”。现在要进，请找工作人员当面或视频核对",
+            "A photo opens My Home only after you have opened your ballot with your slip. To get in now, ask staff to check you in person or by video"
+        ]
+    ),
     /// The community has reached its daily limit of codes for manually entered numbers.
     ClaimCodesSpent => (
         409,

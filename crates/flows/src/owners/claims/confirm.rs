@@ -1,4 +1,4 @@
-//! Confirms a claim, which creates the next version of the roll.
+//! Confirms a claim. Unless the claimant is already listed, this creates the next version of the roll.
 
 use serde_json::Value;
 use yepiao_assembly::message::set::Decision as Notice;
@@ -8,7 +8,7 @@ use yepiao_assembly::term::ownership::Holder;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
 use yepiao_store::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision};
-use yepiao_store::owners::roll_contact;
+use yepiao_store::owners::{enrolment, roll_contact};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -22,7 +22,7 @@ use crate::owners::rolls::reading::{FlatReader, GivenUnit, Source};
 use crate::owners::rolls::registrations::find_listed;
 use crate::owners::rolls::version::list_former_units;
 use crate::owners::rolls::{self, Amendment, UnitChange, UnitContent, official_totals};
-use crate::{CommunityAccess, Context, FieldError, InternalError, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result};
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
 pub struct DocumentData {
@@ -83,14 +83,14 @@ const fn field_error(field: &'static str, reason: FieldError) -> Refusal {
 
 /// Confirms a claim based on version `base` of the roll. Fails if there is a newer version, because
 /// the staff member made the decision without seeing it. Without `base`, the claim starts the roll.
-pub fn confirm(
+pub(crate) fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &ClaimId,
     version: i64,
     base: Option<&RollId>,
     roll_change: &RollChange,
-    answer: &str,
+    answer: Option<&str>,
 ) -> Result<Claim> {
     let frozen_polls = late::lock_frozen_polls(ctx, access.community())?;
     let (claim, person) = load_undecided_claim(ctx, access, id, version)?;
@@ -105,7 +105,11 @@ pub fn confirm(
 
     let content = content.filter(|content| Some(content) != current.as_ref());
     let area = content.as_ref().map(|content| content.area);
-    let given = (!person.phone.is_empty()).then(|| GivenNumbers::Verified(person.phone.clone()));
+    // Enrolling a phone must not hand the owner's SMS codes to the applicant too.
+    let gives_number = !person.phone.is_empty()
+        && (enrolment::get(ctx.conn, id)?.way.is_none()
+            || is_new_holder(ctx, access.community(), &holder)?);
+    let given = gives_number.then(|| GivenNumbers::Claimed(person.phone.clone()));
     let cause = Cause::Claim(id);
     let roll_id = match content {
         Some(content) => {
@@ -140,32 +144,52 @@ pub fn confirm(
 
     let confirmed = late::Confirmed { claim: &claim, changed_area: area };
     let objection_count = late::report_to_polls(ctx, access, &frozen_polls, &confirmed)?;
-    messages::notify_of_decision(
-        ctx,
-        access.community(),
-        Notice::ClaimConfirmed,
-        &person.phone,
-        &[],
-    )?;
-
-    let decision = Decision {
-        state: ClaimStatus::Confirmed,
-        decided_at: ctx.now,
-        reason: None,
-        person: Some(person.with_answer(answer)?.seal(ctx, id)?),
-        roll_id: Some(roll_id.clone()),
-        erase_at: Some(ctx.now + RETENTION),
-    };
-    save_decision(ctx, &claim, &decision)?;
-    claim::set_holder(ctx.conn, id, &holder)?;
-
     let details: [(&str, Value); 3] = [
         ("becomes", roll_change.as_str().into()),
         ("roll", roll_id.as_str().into()),
         ("objections", objection_count.into()),
     ];
+    save_confirmation(ctx, &claim, &person.with_answer(answer)?, roll_id, &holder)?;
     audit::record_in_community(ctx, access, Action::ClaimConfirmed, id, &details)?;
     get(ctx, access, id)
+}
+
+/// Confirms the registration of an owner whom the roll already lists, which changes nothing there.
+/// The community must be locked.
+pub(crate) fn confirm_listed(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    claim: &Claim,
+    holder: &OwnerId,
+    answer: Option<&str>,
+) -> Result<()> {
+    let (claim, person) = load_undecided_claim(ctx, access, &claim.id, claim.version)?;
+    let roll = rolls::latest(ctx, access.community())?.ok_or(Error::NotFound)?;
+
+    save_confirmation(ctx, &claim, &person.with_answer(answer)?, roll.id, holder)?;
+    audit::record_in_community(ctx, access, Action::ClaimConfirmed, &claim.id, &[])
+}
+
+fn save_confirmation(
+    ctx: &mut Context<'_>,
+    claim: &Claim,
+    person: &PersonalData,
+    roll_id: RollId,
+    holder: &OwnerId,
+) -> Result<()> {
+    let community = &claim.community_id;
+    messages::notify_of_decision(ctx, community, Notice::ClaimConfirmed, &person.phone, &[])?;
+
+    let decision = Decision {
+        state: ClaimStatus::Confirmed,
+        decided_at: ctx.now,
+        reason: None,
+        person: Some(person.seal(ctx, &claim.id)?),
+        roll_id: Some(roll_id),
+        erase_at: Some(ctx.now + RETENTION),
+    };
+    save_decision(ctx, claim, &decision)?;
+    Ok(claim::set_holder(ctx.conn, &claim.id, holder)?)
 }
 
 /// Whether the roll was waiting for this flat's owner to register. A flat that once had a name does

@@ -1,61 +1,69 @@
-//! Registration of owners (业主登记): somebody who is missing from the roll or wrongly listed files
-//! a claim, and the preparatory group decides on it.
+//! Registration of owners (业主登记). A claim corrects the roll, enrols the owner's phone for voting,
+//! or both. It enrols a phone if it has a [`Way`], and only that phone has its [key](keys).
 //!
 //! The public endpoints never read the roll, so neither a response nor its timing can reveal who is
 //! on it. A claimant is identified by a code to the phone that they gave, by an owner's pass
-//! ([`own`]), or by the secret that filing returns. Claims are decided manually. A confirmed claim
-//! creates a new version of the roll ([`confirm()`]) and never changes an existing one.
+//! ([`own`]), or by the secret that filing returns. Claims are decided manually. A claim that
+//! corrects the roll creates a new version ([`confirm()`]) and never changes an existing one.
 //!
 //! Personal data is encrypted, and each access by staff is logged. A withdrawn claim is
 //! erased at once. A decided claim is kept for a year, the period in which an owner can
 //! challenge decisions based on this roll in court (建筑物区分所有权司法解释 12).
 
 mod approval;
+mod changes;
 mod confirm;
+pub mod keys;
 mod late;
 mod own;
+pub mod photo;
 mod review;
 mod undo;
 
 pub use approval::Approval;
 pub(crate) use approval::find_approval_at;
-pub use confirm::{DocumentData, RollChange, confirm};
+pub use changes::{add_document, check_accepts_document, remove_document, withdraw};
+pub(crate) use changes::{can_reopen, change_way, discard_abandoned, has_changed_roll, reopen};
+pub use confirm::{DocumentData, RollChange};
+pub(crate) use confirm::{confirm, confirm_listed};
 pub(crate) use late::{LateClaim, raise_objection};
-pub(crate) use own::find_earliest_due_day;
 pub use own::{
-    OwnClaim, find_by_secret, find_due_day, find_to_erase, issue_pass, list_own, send_code,
-    to_due_day,
+    OwnClaim, Proof, find_by_secret, find_due_day, find_to_change, find_to_erase, issue_pass,
+    list_own, send_code, to_due_day,
 };
-pub(crate) use review::address;
-pub use review::{claimant_name, get_details, get_file, page, reject};
+pub(crate) use own::{PHONE_CHANGE_DUE, find_earliest_due_day};
+pub use review::{ClaimDetails, claimant_name, page};
+pub(crate) use review::{address, get, get_details, get_file, reject};
 use serde::{Deserialize, Serialize};
-pub use undo::undo;
+pub(crate) use undo::undo;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{ClaimId, CommunityId, FileId};
-use yepiao_store::owners::claim::{self, Basis, Claim, ClaimStatus, Decision, NewClaim};
-use yepiao_store::{StoreError, TimeDelta, Timestamp};
+use yepiao_store::ids::{ClaimId, CommunityId};
+use yepiao_store::owners::claim::{self, Basis, Claim, ClaimStatus, NewClaim};
+use yepiao_store::owners::enrolment::Way;
+use yepiao_store::owners::identity_check;
+use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit;
 use crate::accounts::events::{self, EventType};
-use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::files::{self, Kind, Owner};
 use crate::base::submission_limits::Submitter;
 use crate::base::{expiry, fields, token};
+use crate::owners::claimed_identity::ClaimedIdentity;
+use crate::owners::rolls::{self, official_totals};
 use crate::{Context, Error, Refusal, Result, StorageLocation};
 
 /// The column that stores a claimant's encrypted personal data.
 const PERSON_COLUMN: &str = "claims.person";
 /// How long a decided claim is kept.
 const RETENTION: TimeDelta = TimeDelta::days(expiry::CLAIM_RETENTION_DAYS);
-/// Maximum number of undecided claims in one community ([`Submitter::may_submit`]). It is more than
-/// the number of units sold per year in the largest community.
+/// Maximum number of undecided claims in one community ([`Submitter::may_submit`]), besides one for
+/// each flat.
 const MAX_PENDING_CLAIMS: i64 = 2000;
-/// Maximum total size of the files of one community's undecided claims: about a thousand photos.
-const MAX_PENDING_BYTES: i64 = 512 << 20;
 
 /// The input for a new claim, not yet validated.
 pub struct ClaimInput {
@@ -71,6 +79,8 @@ pub struct ClaimInput {
     pub note: Option<Zeroizing<String>>,
     /// Whether the claim only asks to change the phone number.
     pub is_phone_change: bool,
+    /// How the claimant will prove who they are, if the claim is to enrol their phone.
+    pub way: Option<Way>,
     /// A token that proves access to `phone`. It is ignored if expired or issued for another
     /// number.
     pub phone_pass: Option<Zeroizing<String>>,
@@ -95,6 +105,9 @@ pub struct PersonalData {
     /// Whether the claimant entered a code that went to `phone`.
     #[serde(default)]
     pub is_phone_proven: bool,
+    /// The six digits that the claimant copies onto the note in their photo.
+    #[serde(default)]
+    pub code: Option<Zeroizing<String>>,
 }
 
 impl PersonalData {
@@ -109,8 +122,9 @@ impl PersonalData {
     }
 
     /// Sets the reply to the claimant.
-    fn with_answer(self, answer: &str) -> Result<Self, Refusal> {
-        Ok(Self { answer: Some(Zeroizing::new(fields::text("answer", answer, 500)?)), ..self })
+    fn with_answer(self, answer: Option<&str>) -> Result<Self, Refusal> {
+        let answer = answer.map(|text| fields::text("answer", text, 500)).transpose()?;
+        Ok(Self { answer: answer.map(Zeroizing::new), ..self })
     }
 }
 
@@ -120,6 +134,9 @@ pub struct ClaimCredentials {
     pub number: Serial,
     /// Secret that gives access to the claim.
     pub secret: Zeroizing<String>,
+    /// Present if the claim enrols a phone, as is the code.
+    pub key: Option<keys::Key>,
+    pub code: Option<Zeroizing<String>>,
 }
 
 /// Validates a unit address. Building, stairwell and room stay as entered, because only the roll
@@ -177,17 +194,25 @@ pub fn submit(
     // An empty number gets a key too, which no code can match. Rows without a key are all decrypted
     // whenever somebody looks up their claims.
     let phone_key = own::digest_phone(ctx, community, &phone);
-    let person = PersonalData { name, phone, note, answer: None, is_phone_proven };
+    let way = input.way.filter(|_| !input.is_phone_change);
+    let code = way.map(|_| photo::generate_code(ctx));
+    let person =
+        PersonalData { name, phone, note, answer: None, is_phone_proven, code: code.clone() };
 
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-    if !submitter.may_submit(claim::count_open_claims(ctx.conn, community)?, MAX_PENDING_CLAIMS) {
+    let limit = MAX_PENDING_CLAIMS.saturating_add(count_flats(ctx, community)?);
+    if !submitter.may_submit(claim::count_open_claims(ctx.conn, community)?, limit) {
         return Err(Refusal::ClaimsFull.into());
     }
 
     let id = ctx.new_id();
-    let person = person.seal(ctx, &id)?;
-    let credentials =
-        ClaimCredentials { number: Serial::random(ctx.rng), secret: token::generate(ctx.rng) };
+    let signed_in = own::find_pass_owner(ctx, community, &input.owner_pass)?;
+    let credentials = ClaimCredentials {
+        number: Serial::random(ctx.rng),
+        secret: token::generate(ctx.rng),
+        key: way.map(|_| keys::issue(ctx, &id, 0)).transpose()?,
+        code,
+    };
     let row = NewClaim {
         community_id: community.to_owned(),
         version: 1,
@@ -198,18 +223,42 @@ pub fn submit(
         stair,
         room,
         basis: input.basis,
-        person: Some(person),
+        person: Some(person.seal(ctx, &id)?),
         created_at: ctx.now,
         phone_key: Some(phone_key),
-        holder: own::find_pass_owner(ctx, community, &input.owner_pass)?.map(|owner| owner.holder),
+        holder: signed_in.as_ref().map(|owner| owner.holder.clone()),
         is_phone_change: input.is_phone_change,
+        way,
         id,
     };
-
     claim::add(ctx.conn, &row)?;
+
+    // A live check that this phone already has counts as the registration's first approval.
+    if let Some(owner) = signed_in.filter(|_| way.is_some())
+        && let Some(check) = &owner.check
+        && owner.name == person.name
+        && (&owner.unit.building, &owner.unit.stair, &owner.unit.room)
+            == (&row.building, &row.stair, &row.room)
+    {
+        identity_check::set_claim(ctx.conn, check, &row.id)?;
+    }
+
     audit::record(ctx, community, None, audit::Action::ClaimMade, &row.id, &[])?;
-    events::emit(ctx, community, EventType::RegistrationSubmitted, None, Some(&row.id));
+    if way != Some(Way::Photo) {
+        events::emit(ctx, community, EventType::RegistrationSubmitted, None, Some(&row.id));
+    }
     Ok(credentials)
+}
+
+fn count_flats(ctx: &mut Context<'_>, community: &CommunityId) -> Result<i64> {
+    let Some(version) = rolls::latest(ctx, community)? else { return Ok(0) };
+    Ok(i64::try_from(official_totals::Size::of_version(&version)?.units)?)
+}
+
+/// Returns the flat and name as the claimant entered them, unless they have been erased.
+pub(crate) fn find_identity(ctx: &Context<'_>, claim: &Claim) -> Result<Option<ClaimedIdentity>> {
+    let person = PersonalData::unseal(ctx, claim)?;
+    Ok(person.map(|person| ClaimedIdentity { unit: address(claim), name: person.name }))
 }
 
 /// The claim's personal data (`None` once erased) and its documents.
@@ -223,64 +272,6 @@ pub fn load_private_data(
 /// Fails if the claim has already been decided.
 fn check_undecided(claim: &Claim) -> Result<(), Refusal> {
     if claim.state == ClaimStatus::Open { Ok(()) } else { Err(Refusal::ClaimDecided) }
-}
-
-/// Makes the refusals of [`add_document`] that are known before the file is decoded.
-pub fn check_accepts_document(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
-    check_undecided(claim)?;
-    check_pending_bytes(ctx, claim, files::ASSUMED_PICTURE_BYTES)?;
-    files::find_free_place(ctx, Owner(Kind::Claim, &claim.id))?;
-    files::check_room(ctx, &claim.community_id, Kind::Claim)
-}
-
-fn check_pending_bytes(ctx: &mut Context<'_>, claim: &Claim, new_bytes: usize) -> Result<()> {
-    let sizes = claim::undecided_file_sizes(ctx.conn, &claim.community_id)?;
-    if sizes.into_iter().fold(i64::try_from(new_bytes)?, i64::saturating_add) > MAX_PENDING_BYTES {
-        return Err(Refusal::ClaimFilesFull.into());
-    }
-    Ok(())
-}
-
-pub fn add_document(
-    ctx: &mut Context<'_>,
-    claim: &Claim,
-    document: &SanitisedFile,
-) -> Result<File> {
-    if !claim::lock(ctx.conn, &claim.id)? {
-        return Err(Refusal::ClaimDecided.into());
-    }
-
-    check_pending_bytes(ctx, claim, document.content().len())?;
-    files::save(ctx, &claim.community_id, Owner(Kind::Claim, &claim.id), document, None)
-}
-
-pub fn remove_document(ctx: &mut Context<'_>, claim: &Claim, document: &FileId) -> Result<()> {
-    if !claim::lock(ctx.conn, &claim.id)? {
-        return Err(Refusal::ClaimDecided.into());
-    }
-    files::delete(ctx, Owner(Kind::Claim, &claim.id), document)
-}
-
-/// Withdraws a claim at the claimant's request and erases its personal data at once.
-pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
-    let decision = Decision {
-        state: ClaimStatus::Withdrawn,
-        decided_at: ctx.now,
-        reason: None,
-        person: None,
-        roll_id: None,
-        erase_at: None,
-    };
-    check_undecided(claim)?;
-    if !claim::decide(ctx.conn, &claim.id, claim.version, &decision)? {
-        // The claim was changed concurrently: it was decided, or a document was added. A retry will
-        // tell these cases apart.
-        return Err(StoreError::Conflict.into());
-    }
-
-    erase(ctx, &claim.id)?;
-    events::emit(ctx, &claim.community_id, EventType::RegistrationDecided, None, Some(&claim.id));
-    audit::record(ctx, &claim.community_id, None, audit::Action::ClaimWithdrawn, &claim.id, &[])
 }
 
 /// Deletes a claim's personal data and documents.

@@ -10,18 +10,19 @@ use yepiao_assembly::spelling::name;
 use yepiao_election::serial::Serial;
 use yepiao_store::ids::{ClaimId, CommunityId, OwnerId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Holders};
+use yepiao_store::owners::enrolment;
 use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::{fields, token};
-use crate::owners::claims::PersonalData;
+use crate::owners::claims::{PersonalData, keys};
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::pass::{self, Owner, PASS_TTL};
 use crate::owners::rolls;
 use crate::{Context, Error, Refusal, Result};
 
 /// Staff have three days to answer a request to change a phone number.
-const PHONE_CHANGE_DUE: TimeDelta = TimeDelta::days(3);
+pub(crate) const PHONE_CHANGE_DUE: TimeDelta = TimeDelta::days(3);
 /// Maximum number of claims listed for one person. The limit is needed because a stranger can file
 /// many claims with someone else's phone number.
 const MAX_LISTED: u8 = 50;
@@ -177,38 +178,73 @@ fn select_own(
     Ok(claims)
 }
 
-/// Returns the claim with this number. `secret` may be the claim's secret, a phone token or an
-/// owner token. A wrong secret gives the same error as an unknown number.
-pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
+/// How a caller has shown that a claim is theirs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Proof {
+    /// The secret on the receipt.
+    Receipt,
+    /// The key of the enrolled phone.
+    Key,
+    /// The key of a phone from which the registration has moved.
+    OldKey,
+    /// A token for the claim's phone number.
+    PhonePass,
+    OwnerPass,
+}
+
+impl Proof {
+    pub(super) const fn require_key(self) -> Result<(), Refusal> {
+        match self {
+            Self::Key => Ok(()),
+            Self::OldKey => Err(Refusal::RegistrationMoved),
+            Self::Receipt | Self::PhonePass | Self::OwnerPass => {
+                Err(Refusal::RegistrationKeyNeeded)
+            }
+        }
+    }
+}
+
+/// Returns the claim with this number. A wrong secret gives the same error as an unknown number.
+pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<(Claim, Proof)> {
     let number = Serial::parse(number).map_err(|_| Refusal::ClaimUnknown)?.to_string();
     let claim = claim::by_number(ctx.conn, &number)?.ok_or(Refusal::ClaimUnknown)?;
     if claim::has_secret(ctx.conn, &claim.id, &token::sha256_hex(secret))? {
-        return Ok(claim);
+        return Ok((claim, Proof::Receipt));
+    }
+    if let Some(proof) = keys::check(ctx, &claim.id, secret)? {
+        return Ok((claim, proof));
     }
 
     let person = PersonalData::unseal(ctx, &claim)?.ok_or(Refusal::ClaimUnknown)?;
     if proves_phone(ctx, &claim.community_id, secret, &person.phone) {
-        return Ok(claim);
+        return Ok((claim, Proof::PhonePass));
     }
 
     let owner = find_pass_owner(ctx, &claim.community_id, secret)?.ok_or(Refusal::ClaimUnknown)?;
     let phone = rolls::find_sms_number(ctx, &claim.community_id, owner.phone_holder())?;
     let holder = claim::find_holder(ctx.conn, &claim.id)?;
     if belongs_to(holder.as_ref(), &person, &owner, phone.as_ref()) {
-        Ok(claim)
+        Ok((claim, Proof::OwnerPass))
     } else {
         Err(Refusal::ClaimUnknown.into())
     }
 }
 
-/// Like [`find_by_secret`], for erasing the claim or a document. Owner tokens are rejected, because
+/// Like [`find_by_secret`], for changing the claim. One that enrols a phone needs its key.
+pub fn find_to_change(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<(Claim, Proof)> {
+    let (claim, proof) = find_by_secret(ctx, number, secret)?;
+    if enrolment::get(ctx.conn, &claim.id)?.way.is_some() {
+        proof.require_key()?;
+    }
+    Ok((claim, proof))
+}
+
+/// Like [`find_to_change`], for erasing the claim or a document. Owner tokens are rejected, because
 /// the chair or anyone holding a signed-in phone could obtain one.
 pub fn find_to_erase(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
-    let claim = find_by_secret(ctx, number, secret)?;
-    if find_pass_owner(ctx, &claim.community_id, secret)?.is_some() {
-        Err(Refusal::OwnerCodeNeeded.into())
-    } else {
-        Ok(claim)
+    match find_to_change(ctx, number, secret)? {
+        (_, Proof::OwnerPass) => Err(Refusal::OwnerCodeNeeded.into()),
+        (claim, _) => Ok(claim),
     }
 }
 

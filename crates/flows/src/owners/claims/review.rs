@@ -12,9 +12,9 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::events::{self, EventType};
 use crate::base::fields;
 use crate::base::files::{self, Kind, Owner};
-use crate::owners::claims::{PersonalData, RETENTION};
-use crate::owners::messages;
+use crate::owners::claims::{PersonalData, RETENTION, photo};
 use crate::owners::rolls::{self, UnitContent, amend};
+use crate::owners::{identity_checks, messages};
 use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result};
 
 /// Returns a page of the community's claims, oldest first. Personal data is not included.
@@ -62,7 +62,7 @@ pub(crate) fn address(claim: &Claim) -> UnitAddress {
 }
 
 /// Returns everything about a claim. The access is recorded in the audit log.
-pub fn get_details(
+pub(crate) fn get_details(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &ClaimId,
@@ -78,7 +78,7 @@ pub fn get_details(
 }
 
 /// Returns one document of a claim. The access is recorded in the audit log.
-pub fn get_file(
+pub(crate) fn get_file(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &ClaimId,
@@ -126,18 +126,19 @@ pub(super) fn save_decision(
     }
 
     events::emit(ctx, &claim.community_id, EventType::RegistrationDecided, None, Some(&claim.id));
+    photo::schedule_erasure(ctx, &claim.id)?;
     files::set_expiry(ctx, Owner(Kind::Claim, &claim.id), decision.erase_at)
 }
 
 /// Rejects a claim. `reason` is the name of a [`RejectionReason`]; `answer` is free text for the
 /// claimant.
-pub fn reject(
+pub(crate) fn reject(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &ClaimId,
     version: i64,
     reason: &str,
-    answer: &str,
+    answer: Option<&str>,
 ) -> Result<Claim> {
     let (claim, person) = load_undecided_claim(ctx, access, id, version)?;
     let reason: RejectionReason = fields::parse_enum("reason", reason)?;
@@ -159,6 +160,7 @@ pub fn reject(
         erase_at: Some(ctx.now + RETENTION),
     };
     save_decision(ctx, &claim, &decision)?;
+    identity_checks::end_by_claim(ctx, id, Some(&access.caller().account))?;
 
     audit::record_in_community(
         ctx,

@@ -15,13 +15,13 @@ use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// Rejects a confirmed claim and reverts its change to the roll. Like any correction, this is
 /// published, and needs a second person in polls whose roll is frozen.
-pub fn undo(
+pub(crate) fn undo(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &ClaimId,
     version: i64,
     reason: &str,
-    answer: &str,
+    answer: Option<&str>,
 ) -> Result<Claim> {
     late::lock_frozen_polls(ctx, access.community())?;
     let claim = get(ctx, access, id)?;

@@ -1,16 +1,17 @@
-//! In-person identity checks (当面核验), which let an owner's browser sign in without an SMS code.
+//! Identity checks (核验), which let an owner's browser sign in and vote without an SMS code.
 //!
-//! The owner makes a [request](requests), a witness confirms it
-//! (`voting/casting/advance_check.rs`), and the browser then [remembers](super::remembered) the
-//! owner. Each owner has at most one valid check.
+//! A check is one staff member's approval. For a live check, the owner makes a [request](requests)
+//! and a witness confirms it (`voting/casting/advance_check.rs`). A reviewer can also approve a
+//! registration's photo (`voting/enrolments/review.rs`).
 
 pub mod requests;
 
 use std::collections::HashMap;
 
+use yepiao_election::channels::approval::Method;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{AccountId, CommunityId, IdentityCheckId, PollId};
+use yepiao_store::ids::{AccountId, ClaimId, CommunityId, IdentityCheckId, PollId};
 use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
 use yepiao_store::owners::{check_request, roll};
 use yepiao_store::{TimeDelta, Timestamp};
@@ -106,6 +107,7 @@ pub(crate) fn open_all(
         let location = StorageLocation(CHECKED_PERSON_COLUMN, &row.id);
         let mut owner: Owner = ctx.vault.open_json(location, &row.person)?;
         owner.check = Some(row.id.clone());
+        owner.moves = row.moves;
         owners.push(owner);
     }
 
@@ -143,22 +145,52 @@ pub fn find_for_sign_in(
     find(ctx, community, id)
 }
 
-/// Turns a request into a check by the caller. The community must be locked.
+/// Lists the checks of these registrations, newest first, including those that have ended.
+pub(crate) fn list_by_claims(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    claims: &[&ClaimId],
+) -> Result<Vec<Check>> {
+    let rows = identity_check::list_by_claims(ctx.conn, claims)?;
+    open_all(ctx, community, rows)
+}
+
+pub(crate) struct NewCheck<'c> {
+    pub(crate) id: IdentityCheckId,
+    pub(crate) owner: &'c Owner,
+    pub(crate) method: Method,
+    /// The registration that it approves.
+    pub(crate) claim: Option<&'c ClaimId>,
+}
+
+impl NewCheck<'_> {
+    /// A check signs out the owner's other phones, but a photo never outweighs a live check.
+    fn replaces(&self, earlier: &CheckRow, witness: &AccountId) -> bool {
+        let is_same_phone = self.claim.is_some() && earlier.claim_id.as_ref() == self.claim;
+        let is_second_opinion = is_same_phone && earlier.witness_id != *witness;
+        !is_second_opinion && (self.method.is_live() || !earlier.method.is_live())
+    }
+}
+
+/// Stores a check by the caller. The community must be locked.
 pub(crate) fn add(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    request_id: &IdentityCheckId,
-    owner: &Owner,
+    new: &NewCheck<'_>,
 ) -> Result<()> {
     let community = access.community();
     let witness = &access.caller().account;
-    check_request::delete(ctx.conn, request_id)?;
-    end_current(ctx, community, owner, CheckEnd::Replaced, Some(witness))?;
+    let NewCheck { id, owner, .. } = new;
+    for row in list_current(ctx, community, owner)? {
+        if new.replaces(&row, witness) {
+            identity_check::end(ctx.conn, &row.id, CheckEnd::Replaced, Some(witness), ctx.now)?;
+        }
+    }
 
     let previous = identity_check::page(ctx.conn, community, i64::MAX, 1)?.pop();
-    let location = StorageLocation(CHECKED_PERSON_COLUMN, request_id);
+    let location = StorageLocation(CHECKED_PERSON_COLUMN, id);
     let row = CheckRow {
-        id: request_id.to_owned(),
+        id: id.clone(),
         community_id: community.to_owned(),
         number: previous.as_ref().map_or(1, |row| row.number.saturating_add(1)),
         holder: owner.holder.clone(),
@@ -170,6 +202,9 @@ pub(crate) fn add(
         ended: None,
         ended_by: None,
         ended_at: None,
+        claim_id: new.claim.cloned(),
+        method: new.method,
+        moves: 0,
     };
     Ok(identity_check::add(ctx.conn, &row)?)
 }
@@ -190,18 +225,39 @@ fn list_rows(
     Ok(rows)
 }
 
-/// Ends an owner's current check, if they have one.
-pub(super) fn end_current(
+/// Lists an owner's checks that nobody has ended.
+pub(crate) fn list_current(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     owner: &Owner,
-    reason: CheckEnd,
-    account: Option<&AccountId>,
+) -> Result<Vec<CheckRow>> {
+    let holders = [owner.holder.clone(), owner.derive_name_key(ctx, community)];
+    Ok(identity_check::list_current(ctx.conn, community, &holders)?)
+}
+
+/// Ends all of an owner's checks, because they are signing out everywhere.
+pub(super) fn sign_out(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    owner: &Owner,
 ) -> Result<()> {
-    for row in list_rows(ctx, community, owner)?.iter().filter(|row| row.ended.is_none()) {
-        identity_check::end(ctx.conn, &row.id, reason, account, ctx.now)?;
+    for row in list_current(ctx, community, owner)? {
+        identity_check::end(ctx.conn, &row.id, CheckEnd::SignedOut, None, ctx.now)?;
     }
     Ok(())
+}
+
+/// Ends a registration's checks. `account` is `None` if the owner does it.
+pub(crate) fn end_by_claim(
+    ctx: &mut Context<'_>,
+    claim: &ClaimId,
+    account: Option<&AccountId>,
+) -> Result<()> {
+    let reason = if account.is_some() { CheckEnd::Revoked } else { CheckEnd::SignedOut };
+    for row in identity_check::list_by_claims(ctx.conn, &[claim])? {
+        identity_check::end(ctx.conn, &row.id, reason, account, ctx.now)?;
+    }
+    Ok(check_request::delete_by_claim(ctx.conn, claim)?)
 }
 
 /// Lists the latest checks made in an owner's name, on any phone.

@@ -1,4 +1,5 @@
-//! An owner's request to be checked in person.
+//! An owner's request for a live check. Its serial ties the person whom staff see or hear to the
+//! phone that shows it.
 //!
 //! Making a request does not read the roll, so the response reveals nothing about it. Requests do
 //! not replace each other and have no quota per flat or community, which a stranger could use up.
@@ -7,16 +8,15 @@
 use rand_core::Rng as _;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, IdentityCheckId};
+use yepiao_store::ids::{ClaimId, CommunityId, IdentityCheckId};
 use yepiao_store::owners::check_request::{self, CheckRequest};
 use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::vault::StorageLocation;
 use crate::owners::claimed_identity::ClaimedIdentity;
-use crate::owners::identity_checks::Check;
 use crate::owners::pass::{self, IssuedPass, Owner};
-use crate::owners::remembered;
+use crate::owners::{claims, remembered};
 use crate::{Context, Refusal, Result};
 
 const REQUEST_TTL: TimeDelta = TimeDelta::minutes(10);
@@ -35,6 +35,7 @@ pub struct NewRequest {
 pub(crate) struct WaitingRequest {
     pub(crate) id: IdentityCheckId,
     pub(crate) identity: ClaimedIdentity,
+    pub(crate) claim: Option<ClaimId>,
 }
 
 fn secret_scope(community: &CommunityId) -> String {
@@ -56,10 +57,22 @@ fn generate_unused_serial(ctx: &mut Context<'_>, community: &CommunityId) -> Res
     }
 }
 
+/// Requests a check that approves the registration with this key.
+pub fn create_for_registration(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    key: &str,
+) -> Result<NewRequest> {
+    let claim = claims::keys::find_claim(ctx, community, key)?;
+    let identity = claims::find_identity(ctx, &claim)?.ok_or(Refusal::ClaimDecided)?;
+    create(ctx, community, &identity, Some(claim.id))
+}
+
 pub fn create(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     identity: &ClaimedIdentity,
+    claim_id: Option<ClaimId>,
 ) -> Result<NewRequest> {
     pass::check_community_exists(ctx, community)?;
     let ClaimedIdentity { unit, name } = identity.validate()?;
@@ -75,6 +88,7 @@ pub fn create(
         serial_digest: digest_serial(ctx, community, &serial),
         person,
         expires_at: ctx.now + REQUEST_TTL,
+        claim_id,
     };
     check_request::add(ctx.conn, &row)?;
 
@@ -96,7 +110,7 @@ pub(crate) fn load_by_serial(
     let location = StorageLocation(CLAIMED_PERSON_COLUMN, &row.id);
     let (unit, name): (UnitAddress, Zeroizing<String>) =
         ctx.vault.open_json(location, &row.person)?;
-    Ok(WaitingRequest { id: row.id, identity: ClaimedIdentity { unit, name } })
+    Ok(WaitingRequest { id: row.id, identity: ClaimedIdentity { unit, name }, claim: row.claim_id })
 }
 
 /// Returns the owner's pass, or `None` while the request is waiting for a witness.
@@ -111,12 +125,13 @@ pub fn collect(
     let Ok(id) = pass::read_pass::<IdentityCheckId>(ctx, &secret_scope(community), secret) else {
         return Err(Refusal::CheckRequestEnded.into());
     };
-    if check_request::is_waiting(ctx.conn, &id, ctx.now)? {
-        return Ok(None);
-    }
 
     let check = super::find(ctx, community, &id)?;
-    let check = check.filter(Check::is_valid).ok_or(Refusal::CheckRequestEnded)?;
+    if check.is_none() && check_request::is_waiting(ctx.conn, &id, ctx.now)? {
+        return Ok(None);
+    }
+    let check = check.filter(|check| check.is_valid() && check.row.moves == 0);
+    let check = check.ok_or(Refusal::CheckRequestEnded)?;
 
     let device = remembered::find_checked_device(ctx, community, cookie, &check.owner);
     let owner = Owner { device, ..check.owner };

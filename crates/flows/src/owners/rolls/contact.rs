@@ -11,6 +11,7 @@ use yepiao_store::owners::roll_contact::{self, Contact};
 use zeroize::Zeroizing;
 
 use crate::base::fields;
+use crate::owners::phone_changes::MARKED_FOR;
 use crate::{Context, InternalError, Refusal, Result, StorageLocation};
 
 /// Column in which phone numbers are encrypted.
@@ -36,11 +37,14 @@ struct Phone {
     /// The sort key of the flat that brought this number, if it came as [`GivenNumbers::OfFlat`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     flat: Option<String>,
+    /// Whether an applicant chose this number in a claim.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_claimed: bool,
 }
 
 impl Phone {
     fn new(number: &str, source: PhoneSource) -> Self {
-        Self { number: Zeroizing::new(number.to_owned()), source, flat: None }
+        Self { number: Zeroizing::new(number.to_owned()), source, flat: None, is_claimed: false }
     }
 }
 
@@ -53,6 +57,8 @@ pub enum GivenNumbers {
     OfFlat { flat: String, numbers: Vec<String> },
     /// A number that the holder provided and staff verified. It becomes the preferred number.
     Verified(Zeroizing<String>),
+    /// Like `Verified`, for a number from an approved claim.
+    Claimed(Zeroizing<String>),
     /// A verified number that replaces the holder's mobile numbers. Landlines are kept.
     Replacing(Zeroizing<String>),
     /// Removes the holder's mobile numbers, for example after they were reassigned. Landlines are
@@ -106,9 +112,11 @@ impl Phones {
                 }
             }
             GivenNumbers::OfFlat { flat, numbers } => add_for_flat(phones, flat, numbers),
-            GivenNumbers::Verified(number) => {
+            GivenNumbers::Verified(number) | GivenNumbers::Claimed(number) => {
+                let is_new = phones.iter().all(|phone| phone.number != *number || phone.is_claimed);
+                let is_claimed = is_new && matches!(given, GivenNumbers::Claimed(_));
                 phones.retain(|phone| phone.number != *number);
-                phones.insert(0, Phone::new(number, PhoneSource::Person));
+                phones.insert(0, Phone { is_claimed, ..Phone::new(number, PhoneSource::Person) });
             }
             GivenNumbers::Replacing(number) => {
                 phones.retain(|phone| is_landline(&phone.number));
@@ -152,6 +160,39 @@ pub(crate) fn list_phones(
         return Ok(Vec::new());
     };
     Ok(Phones::open(ctx, &contact)?.0.into_iter().map(|phone| phone.number).collect())
+}
+
+/// Returns the number that staff may call to approve a holder. It must have come with the roll,
+/// because whoever chose or changed it could answer the call. Only SMS numbers are tracked.
+pub(crate) fn find_number_to_call(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    holder: &OwnerId,
+) -> Result<Option<Zeroizing<String>>> {
+    let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else { return Ok(None) };
+    if contact.number_changed_at.is_some_and(|at| ctx.now < at + MARKED_FOR) {
+        return Ok(None);
+    }
+
+    let Phones(phones) = Phones::open(ctx, &contact)?;
+    let phone = phones.into_iter().find(|phone| takes_sms(&phone.number));
+    Ok(phone.filter(|phone| phone.source == PhoneSource::File).map(|phone| phone.number))
+}
+
+/// Whether one of these holders got this number from a claim.
+pub(crate) fn is_claimed_number(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    holders: &[OwnerId],
+    number: &str,
+) -> Result<bool> {
+    for contact in roll_contact::list_by_holders(ctx.conn, community, holders)? {
+        let Phones(phones) = Phones::open(ctx, &contact)?;
+        if phones.iter().any(|phone| phone.is_claimed && *phone.number == number) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// A right holder's preferred phone number for SMS. `None` if none of their numbers can receive

@@ -202,7 +202,7 @@ pub(super) fn are_same_people(some: &[Owner], others: &[Owner]) -> bool {
 }
 
 /// A claim that only changed a phone number refers to a version that already existed.
-pub(super) fn is_made_by(version: &Version, claim: &Claim) -> bool {
+pub(crate) fn is_made_by(version: &Version, claim: &Claim) -> bool {
     claim.roll_id.as_ref() == Some(&version.id)
         && version.is_amendment()
         && Some(version.made_at) == claim.decided_at

@@ -7,8 +7,14 @@
 use std::collections::HashSet;
 
 use yepiao_election::roll::{self, Change, MaskedRoll, Roll, UnitAddress, Voter};
+use yepiao_store::ids::CommunityId;
+use yepiao_store::owners::roll_unit;
 
-use crate::owners::rolls::content::{Owner, UnitContent};
+use crate::owners::rolls::content::{Owner, Unit, UnitContent};
+use crate::{Context, Result};
+
+/// Visitors can cause [`is_mostly_nameless`], so it reads only this many units.
+const SAMPLE_SIZE: i64 = 100;
 
 /// Takes the place of the masked name on screens and printouts.
 pub const LABEL: &str = "业主不详，请登记";
@@ -72,6 +78,16 @@ impl UnitContent {
     pub(crate) fn is_nameless(&self) -> bool {
         self.owners.iter().all(Owner::is_unknown)
     }
+}
+
+/// Whether most of the roll's first units have no name, or there is no roll.
+pub fn is_mostly_nameless(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
+    let rows = roll_unit::page(ctx.conn, community, None, "", SAMPLE_SIZE)?;
+    let units: Vec<Unit> =
+        rows.iter().map(|row| Unit::open(ctx.vault, row)).collect::<Result<_>>()?;
+
+    let named_count = units.iter().filter(|unit| !unit.content.is_owner_unknown()).count();
+    Ok(units.is_empty() || named_count.saturating_mul(2) < units.len())
 }
 
 fn is_owner_unknown(roll: &Roll, unit: &roll::Unit) -> bool {

@@ -33,7 +33,7 @@ use crate::base::expiry::{
 use crate::governance::petitions::supervision::may_read_names;
 use crate::governance::{issues, lists, petitions, take_downs};
 use crate::owners::{claims, codes, identity_checks, rolls};
-use crate::upkeep::retention::unused_annexes;
+use crate::upkeep::retention::{id_photos, unused_annexes};
 use crate::voting::{annexes, disclosure, objections, polls};
 use crate::{CommunityAccess, Context, Result};
 
@@ -52,6 +52,8 @@ struct ErasurePlan {
     issues_to_postpone: Vec<(IssueId, Timestamp)>,
     /// The attachment files that will no longer be referenced after `to_erase` is erased.
     unused_annexes: Vec<FileId>,
+    /// The registrations whose photos are due.
+    id_photos: Vec<ClaimId>,
 }
 
 /// When a poll, named list, roll version or import expires.
@@ -170,6 +172,7 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Erasur
         }
     }
 
+    plan.id_photos = id_photos::list_due(ctx, community)?;
     plan.unused_annexes = unused_annexes::list(ctx, community, &erased_ids)?;
     for (subject, expiry) in expiry_by_id {
         let community_id = community.to_owned();
@@ -216,11 +219,14 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
         claims_to_postpone: postpone,
         issues_to_postpone,
         unused_annexes,
+        id_photos,
     } = plan_erasure(ctx, community)?;
 
     let postpones_nothing = postpone.is_empty() && issues_to_postpone.is_empty();
-    let erases_nothing =
-        erase.is_empty() && petitions_to_erase.is_empty() && unused_annexes.is_empty();
+    let erases_nothing = erase.is_empty()
+        && petitions_to_erase.is_empty()
+        && unused_annexes.is_empty()
+        && id_photos.is_empty();
     Ok(!(withdraw.is_empty() && announce.is_empty() && erases_nothing && postpones_nothing))
 }
 
@@ -270,6 +276,9 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &CommunityId) -> Resul
         erasure::finish(ctx.conn, id, ctx.now)?;
     }
 
+    for id in &plan.id_photos {
+        claims::photo::erase(ctx, id)?;
+    }
     for id in &plan.unused_annexes {
         annexes::erase(ctx, community, id)?;
     }
@@ -315,6 +324,7 @@ pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
     codes::restart_future_periods(ctx)?;
     codes::staff::delete_expired(ctx)?;
     identity_checks::delete_expired(ctx)?;
+    claims::discard_abandoned(ctx)?;
     known_browsers::delete_expired(ctx)?;
     sign_in_log::delete_expired(ctx)?;
     idempotency::delete_expired(ctx)

@@ -5,6 +5,7 @@
 pub mod community;
 pub mod erasure;
 pub mod hold;
+mod id_photos;
 pub mod record;
 pub mod table;
 mod unused_annexes;

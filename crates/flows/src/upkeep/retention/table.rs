@@ -6,8 +6,8 @@ use yepiao_election::language::Text;
 
 use crate::base::expiry::{
     CLAIM_RETENTION_DAYS, IMPORT_RETENTION_DAYS, ISSUE_RETENTION_YEARS, LIST_RETENTION_YEARS,
-    MAX_TERM_YEARS, PETITION_RETENTION_DAYS, RECORD_PUBLIC_DAYS, ROLL_RETENTION_YEARS,
-    SIGN_IN_RETENTION_DAYS,
+    MAX_TERM_YEARS, PETITION_RETENTION_DAYS, PHOTO_RETENTION_DAYS, RECORD_PUBLIC_DAYS,
+    ROLL_RETENTION_YEARS, SIGN_IN_RETENTION_DAYS,
 };
 use crate::owners::identity_checks::RETENTION_YEARS as CHECK_RETENTION_YEARS;
 
@@ -45,6 +45,7 @@ pub enum RetentionLimit {
     NextCommittee,
     Import,
     Claim,
+    IdPhoto,
     IdentityCheck,
     Issue,
     WithinADay,
@@ -120,6 +121,10 @@ impl RetentionLimit {
             Self::Claim => [
                 format!("处理后 {CLAIM_RETENTION_DAYS} 天；撤回的当即删除"),
                 format!("{CLAIM_RETENTION_DAYS} days after the decision; at once if withdrawn"),
+            ],
+            Self::IdPhoto => [
+                format!("核对后 {PHOTO_RETENTION_DAYS} 天；用来打开过选票的，那次表决结束后 {CLAIM_RETENTION_DAYS} 天；打开选票前撤回的，当即删除"),
+                format!("{PHOTO_RETENTION_DAYS} days after the review or, if it opened a ballot, {CLAIM_RETENTION_DAYS} days after that poll is final; at once if withdrawn before that"),
             ],
             Self::IdentityCheck => [
                 format!("核验后 {CHECK_RETENTION_YEARS} 年；没有核验的申请，一天以内"),
@@ -394,8 +399,23 @@ pub const DATA_KINDS: &[DataKind] = &[
     },
     DataKind {
         description: [
-            "当面核验：房号、姓名、核验人、时间",
-            "in-person checks: flat, name, witness, time",
+            "登记用的身份证照片（敏感个人信息，单独征得同意；不做人脸比对，不交给其他机构）",
+            "the ID photo in a registration (sensitive, so it needs separate consent; no face is matched, and no outside service sees it)",
+        ],
+        purpose: [
+            "核对是不是业主本人；也可以改为当面或视频核对，或者用纸质选票",
+            "confirms who is registering; you can be checked in person or by video instead, or vote on paper",
+        ],
+        audience: [
+            "等待核对或被退回时：核对的人；此后只有监督人员；每次查看都留下记录",
+            "reviewers while it is waiting or rejected, and afterwards only supervisors (each view is logged)",
+        ],
+        until: RetentionLimit::IdPhoto,
+    },
+    DataKind {
+        description: [
+            "身份核验：房号、姓名、核验人、方式、时间",
+            "identity checks: flat, name, approver, method, time",
         ],
         purpose: ["不用短信也能投票，有争议时作证据", "voting without SMS; evidence in a dispute"],
         audience: ["本人、有职责的工作人员", "the owner and authorised staff"],

@@ -7,7 +7,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{CommunityId, OwnerId};
+use yepiao_store::ids::{AccountId, CommunityId, OwnerId};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::voter::Voter;
@@ -30,7 +30,7 @@ pub(super) fn is_for_voter(check: &Check, household: &Household, voter: &Voter) 
 }
 
 /// Returns the reason why a valid check does not open this household's ballot, if there is one.
-pub(super) fn find_hindrance(
+pub(crate) fn find_hindrance(
     ctx: &mut Context<'_>,
     poll: &Poll,
     household: &Household,
@@ -56,6 +56,9 @@ impl Vote {
     ) -> Result<Option<Refusal>> {
         if let Err(refusal) = self.owners.check_person(&check.owner.name, &check.owner.unit) {
             return Ok(Some(refusal));
+        }
+        if !check_offer::accepts_method(rules.poll(), check.row.method) {
+            return Ok(Some(Refusal::CheckMethodBarred));
         }
         Ok(rules.is_barred(ctx, &check.row, self.number)?.then_some(Refusal::CheckWitnessBarred))
     }
@@ -108,7 +111,7 @@ impl Votes {
 }
 
 /// Lists the numbers of the voters for whom this owner could vote.
-pub(super) fn list_voter_numbers(
+pub(crate) fn list_voter_numbers(
     ctx: &mut Context<'_>,
     poll: &Poll,
     owner: &Owner,
@@ -182,6 +185,33 @@ pub fn find_owners_hindrance(
         }
     }
     Ok(None)
+}
+
+/// For each owner, returns why this account's approval could not open their ballot in a poll.
+pub(crate) fn list_approver_hindrances(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    approver: &AccountId,
+    owners: &[&Owner],
+) -> Result<Vec<Option<Refusal>>> {
+    let person = poll.identify(ctx, approver)?;
+    if !independence::is_impartial(ctx, poll, &person)? {
+        return Ok(vec![Some(Refusal::ReviewerBarred); owners.len()]);
+    }
+
+    let votes = Votes::load(ctx, poll, owners)?;
+    let numbers: Vec<i64> = votes.all.iter().filter_map(|vote| vote.number).collect();
+    let mut rules = WitnessRules::load(ctx, poll, &numbers)?;
+
+    let mut hindrances = Vec::new();
+    for owner in owners {
+        let mut hindrance = None;
+        for vote in votes.list_for(owner) {
+            hindrance = hindrance.or(rules.compare_with_handlers(ctx, &person, vote.number)?);
+        }
+        hindrances.push(hindrance);
+    }
+    Ok(hindrances)
 }
 
 /// Names the witnesses who are barred from the whole poll, although owners still rely on them. To

@@ -16,7 +16,7 @@ use yepiao_store::voting::cast_session::{self, CastSession, SessionWithStatus};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::{ballot, mandate, poll};
 
-use crate::base::column;
+use crate::voting::casting::attestation::Attestation;
 use crate::voting::casting::{CastingPoll, notify_voters};
 use crate::voting::log::continuity::WrittenHead;
 use crate::voting::{log, mandates};
@@ -159,8 +159,8 @@ fn admit_ballots<'b>(
                     let help = help_mandates.get(&row.session.credential);
                     if let Some((_, witnesses)) = help {
                         cast.channel = Channel::Assisted;
-                        cast.attested_by.retain(|name| !witnesses.contains(name));
-                        cast.attested_by.extend_from_slice(witnesses);
+                        cast.attestation.names.retain(|name| !witnesses.contains(name));
+                        cast.attestation.names.extend_from_slice(witnesses);
                     }
                     casts.push(cast);
                     Ok(help.map(|(mandate, _)| mandate.clone()))
@@ -222,7 +222,7 @@ fn to_checked_ballot<'i>(
         channel: Channel::Electronic,
         level,
         serial_digest: session.serial_digest.parse().or_internal("invalid serial digest")?,
-        attested_by: column::from_json("cast_sessions.attested_by", &session.attested_by)?,
+        attestation: Attestation::parse(&session.attested_by)?,
     })
 }
 

@@ -11,7 +11,7 @@ use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{ballot, log as logs, paper, voter};
 
-use crate::base::column;
+use crate::voting::casting::attestation::Attestation;
 use crate::voting::casting::participants;
 use crate::voting::log;
 use crate::voting::polls::{self, Poll};
@@ -74,8 +74,8 @@ fn load_casts(ctx: &mut Context<'_>, poll: &PollId, number: i64) -> Result<Vec<C
 
     let mut entries = Vec::new();
     for row in ballot::list_cast_methods_by_credential(ctx.conn, poll, &credential)? {
-        let witnesses: Vec<String> = column::from_json("ballots.attested_by", &row.attested_by)?;
-        entries.push((row.idx, row.channel, row.level, witnesses));
+        let attestation = Attestation::parse(&row.attested_by)?;
+        entries.push((row.idx, row.channel, attestation.to_level(row.level), attestation.names));
     }
     for row in paper::list_by_voter(ctx.conn, poll, number)? {
         let Some(index) = row.log_idx else { continue };

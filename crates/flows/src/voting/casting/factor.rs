@@ -7,8 +7,8 @@ use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 
-use crate::base::column;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
+use crate::voting::casting::attestation::Attestation;
 use crate::voting::casting::session::{
     IdentifiedVoter, RENEWAL_PERIOD, load_active_session, require_identified,
 };
@@ -94,7 +94,9 @@ pub fn confirm_code(
     };
     match result {
         Err(refusal) => Ok(Err(refusal)),
-        Ok(()) => confirm_session(ctx, session, Identification::Sms, &[]).map(Ok),
+        Ok(()) => {
+            confirm_session(ctx, session, Identification::Sms, &Attestation::default()).map(Ok)
+        }
     }
 }
 
@@ -122,22 +124,23 @@ pub fn confirm_id_digits(
     if !id_digits::matches_last_four(ctx, &poll.community, &voter, last_four)? {
         return Ok(Err(Refusal::CodeWrong));
     }
-    confirm_session(ctx, session, Identification::Digits, &[]).map(Ok)
+    confirm_session(ctx, session, Identification::Digits, &Attestation::default()).map(Ok)
 }
 
 pub(super) fn confirm_session(
     ctx: &mut Context<'_>,
     mut session: CastSession,
     level: Identification,
-    attested_by: &[String],
+    attestation: &Attestation,
 ) -> Result<IdentifiedVoter> {
-    let names = column::to_json("cast_sessions.attested_by", attested_by)?;
+    let attested_by = attestation.to_json()?;
     let until = ctx.now + RENEWAL_PERIOD;
-    if !cast_session::confirm(ctx.conn, &session.id, level, &names, ctx.now, until)? {
+    if !cast_session::confirm(ctx.conn, &session.id, level, &attested_by, ctx.now, until)? {
         return Err(Refusal::CastSessionEnded.into());
     }
 
     session.level = Some(level);
+    session.attested_by = attested_by;
     session.expires_at = until;
     require_identified(session)
 }

@@ -386,6 +386,8 @@ impl ExpectedOwners {
         let has_id_number = list_living().any(|owner| owner.last_four().is_some());
         let is_usable = |level: &&Identification| match level {
             Identification::Witness => true,
+            // A voter cannot choose these while voting. They follow from a registration.
+            Identification::Photo | Identification::TwoWitnesses => false,
             Identification::Sms => !needs_witness,
             Identification::Official | Identification::Digits => !needs_witness && has_id_number,
         };

@@ -84,7 +84,7 @@ fn find_issuer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<AccountId>> 
     Ok(if chairs.len() == 1 { chairs.pop_first() } else { None })
 }
 
-fn is_impartial(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
+pub(super) fn is_impartial(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
     match polls::check_person_has_no_conflict(ctx, poll, person) {
         Ok(()) => Ok(true),
         Err(Error::Refused(_) | Error::Explained(..)) => Ok(false),
@@ -121,6 +121,10 @@ impl<'p> WitnessRules<'p> {
         })
     }
 
+    pub(super) const fn poll(&self) -> &'p Poll {
+        self.poll
+    }
+
     /// Whether a stored check is unusable for one of the loaded voters or, given `None`, for all.
     /// Its witness may have handled the slip or become a candidate since making it.
     pub(super) fn is_barred(
@@ -154,7 +158,7 @@ impl<'p> WitnessRules<'p> {
         Ok(witness)
     }
 
-    fn compare_with_handlers(
+    pub(super) fn compare_with_handlers(
         &mut self,
         ctx: &mut Context<'_>,
         witness: &Person,

@@ -12,9 +12,9 @@ use yepiao_store::voting::{ballot, log as logs, voter};
 
 use crate::accounts::audit::Action;
 use crate::accounts::two_people::Span;
-use crate::base::column;
 use crate::owners::identity_checks::{self, VALID_FOR};
 use crate::voting::casting::advance_check::IN_ADVANCE;
+use crate::voting::casting::attestation;
 use crate::voting::casting::holders::parse_holder_keys;
 use crate::voting::casting::slip_handlers::SlipHandlers;
 use crate::voting::log;
@@ -107,7 +107,7 @@ fn list_witnessed_ballots(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Wi
             && let Some(&voter) = voters_by_leaf.get(&method.idx)
         {
             let cast_at = Timestamp::try_from(log::leaf(ctx, poll, method.idx)?.time)?;
-            let attested_by = column::from_json("ballots.attested_by", &method.attested_by)?;
+            let attested_by = attestation::Attestation::parse(&method.attested_by)?.names;
             ballots.push(WitnessedBallot { voter, cast_at, attested_by });
         }
     }

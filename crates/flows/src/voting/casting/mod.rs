@@ -1,7 +1,7 @@
 //! Voting, from the slip to the ballot in the log.
 //!
 //! 1. [`session`]: the page proves that it has the slip's credential. Owners who live elsewhere get
-//!    it through [`remote`].
+//!    it through [`remote`], or after two live approvals ([`super::enrolments::link`]).
 //! 2. [`factor`], [`witness`], [`advance_check`], [`official`]: the second factor; [`holders`]
 //!    determines who may provide it.
 //! 3. [`cast`]: the ballot is appended to the log.
@@ -15,6 +15,7 @@
 //! voter out.
 
 pub mod advance_check;
+pub(crate) mod attestation;
 pub mod ballot_access;
 pub mod callbacks;
 pub mod cast;

@@ -17,6 +17,7 @@ use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::token;
+use crate::voting::casting::attestation::Attestation;
 use crate::voting::casting::factor::{
     check_level_allowed, code_subject, confirm_session, load_voter,
 };
@@ -102,7 +103,7 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
     ];
 
     let was_updated = if matches_voter {
-        match confirm_session(ctx, session, Identification::Official, &[]) {
+        match confirm_session(ctx, session, Identification::Official, &Attestation::default()) {
             Err(Error::Refused(Refusal::CastSessionEnded)) => false,
             result => result.map(|_| true)?,
         }

@@ -6,6 +6,7 @@ use rand_core::Rng as _;
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
+use yepiao_election::channels::approval::{Approvals, Link};
 use yepiao_election::language::Text;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::possession::Possession;
@@ -13,6 +14,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::{Identification, Revote};
 use yepiao_election::serial::Serial;
 use yepiao_store::ids::{CastSessionId, SlipId};
+use yepiao_store::owners::identity_check;
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::voter_request::{self, RequestKind};
@@ -21,6 +23,8 @@ use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
 use crate::base::{column, token};
+use crate::owners::identity_checks::VALID_FOR;
+use crate::voting::casting::attestation::Attestation;
 use crate::voting::casting::{CastingPoll, challenge, holders, remote};
 use crate::voting::disclosure::own_ballots;
 use crate::voting::log;
@@ -58,6 +62,8 @@ pub struct NewVotingSession {
     pub lacks_phone: bool,
     /// Whether a change of the flat's owners is waiting for approval.
     pub is_owner_change_pending: bool,
+    /// When staff last approved a phone for one of the owners, so that they can dispute it.
+    pub approved_at: Option<Timestamp>,
     /// The voter's details, as printed on the slip.
     pub voter: Voter,
     /// The voter's other units, whose area is included in the vote.
@@ -227,6 +233,9 @@ pub fn begin(
     ctx.rng.fill_bytes(&mut random);
     let pairing = format!("{:04}", u64::from_be_bytes(random).rem_euclid(10_000));
 
+    let link = if is_identified { Link::Service } else { Link::Slip };
+    let attestation =
+        Attestation { names: Vec::new(), approvals: Approvals { methods: Vec::new(), link } };
     let row = CastSession {
         pairing: pairing_digest(ctx, &id, &pairing),
         id,
@@ -239,7 +248,7 @@ pub fn begin(
         expires_at: ctx.now + if is_identified { RENEWAL_PERIOD } else { SECOND_FACTOR_TIMEOUT },
         attempts: 0,
         level: is_identified.then_some(Identification::Sms),
-        attested_by: "[]".to_owned(),
+        attested_by: attestation.to_json()?,
         confirmed_at: is_identified.then_some(ctx.now),
         reference: None,
         another_at: None,
@@ -266,7 +275,12 @@ pub fn begin(
         Vec::new()
     };
 
+    let holder_keys = holders::parse_holder_keys(&voter)?;
+    let checks = identity_check::list_current(ctx.conn, &poll.community, &holder_keys)?;
+    let approved_at = checks.iter().map(|check| check.checked_at).max();
+
     Ok(NewVotingSession {
+        approved_at: approved_at.filter(|at| ctx.now < *at + VALID_FOR),
         secret,
         pairing,
         expires_at: row.expires_at,
@@ -341,7 +355,7 @@ pub fn renew(
 pub(super) fn require_identified(session: CastSession) -> Result<IdentifiedVoter> {
     let refusal =
         if session.another_at.is_some() { Refusal::AnotherPerson } else { Refusal::NotRecognised };
-    let level = session.level.ok_or(refusal)?;
+    let level = Attestation::parse(&session.attested_by)?.to_level(session.level.ok_or(refusal)?);
     Ok(IdentifiedVoter {
         session: session.id,
         credential: session.credential,

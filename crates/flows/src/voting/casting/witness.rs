@@ -15,6 +15,7 @@ use yepiao_store::voting::voter::{self, Voter};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::Person;
+use crate::voting::casting::attestation::Attestation;
 use crate::voting::casting::factor::{MAX_ATTEMPTS, check_level_allowed, confirm_session};
 use crate::voting::casting::holders::{self, ExpectedOwners};
 use crate::voting::casting::independence;
@@ -32,7 +33,7 @@ pub fn look_up(
     serial: &str,
     pairing: &str,
 ) -> Result<Result<(UnitAddress, ExpectedOwners), Refusal>> {
-    let Attestation { voter, slip_id, .. } = find_voter(ctx, access, poll, serial)?;
+    let WitnessedVoter { voter, slip_id, .. } = find_voter(ctx, access, poll, serial)?;
     let session = match find_session(ctx, &slip_id, pairing)? {
         Ok(session) => session,
         Err(refusal) => return Ok(Err(refusal)),
@@ -54,19 +55,19 @@ pub fn confirm(
     serial: &str,
     pairing: &str,
 ) -> Result<Result<(), Refusal>> {
-    let Attestation { voter, slip_id, witness } = find_voter(ctx, access, poll, serial)?;
+    let WitnessedVoter { voter, slip_id, witness } = find_voter(ctx, access, poll, serial)?;
     let session = match find_session(ctx, &slip_id, pairing)? {
         Ok(session) => session,
         Err(refusal) => return Ok(Err(refusal)),
     };
 
     let details = [("voter", voter.number.into()), ("session", session.short_id().into())];
-    confirm_session(ctx, session, Identification::Witness, &[witness.name().to_owned()])?;
+    confirm_session(ctx, session, Identification::Witness, &Attestation::by(witness.name()))?;
     audit::record_in_community(ctx, access, Action::VoterAttested, poll, &details)?;
     Ok(Ok(()))
 }
 
-struct Attestation {
+struct WitnessedVoter {
     voter: Voter,
     slip_id: SlipId,
     witness: Person,
@@ -79,7 +80,7 @@ fn find_voter(
     access: &CommunityAccess,
     poll: &PollId,
     serial: &str,
-) -> Result<Attestation> {
+) -> Result<WitnessedVoter> {
     let opened_poll = load_opened_poll(ctx, access, poll)?;
     check_level_allowed(&opened_poll.rules, Identification::Witness)?;
     let witness = opened_poll.identify(ctx, &access.caller().account)?;
@@ -100,7 +101,7 @@ fn find_voter(
 
     independence::check_independent(ctx, &opened_poll, &witness, number)?;
     holders::check_may_vote(ctx, access.community(), &voter)?;
-    Ok(Attestation { voter, slip_id, witness })
+    Ok(WitnessedVoter { voter, slip_id, witness })
 }
 
 /// Finds the waiting session that shows these digits, and counts the attempt.

@@ -16,6 +16,7 @@ use yepiao_store::voting::{log as rows, voter};
 
 use crate::base::column;
 use crate::owners::rolls;
+use crate::voting::casting::attestation::Attestation;
 use crate::voting::counting::Context;
 use crate::voting::opening::{self, ParsedOpening};
 use crate::voting::polls::Poll;
@@ -150,13 +151,15 @@ impl RecordSource {
             .history
             .ballot(index)
             .or_inconsistent(self.id(), "has a ballot that is not in its log")?;
+        let attestation = Attestation::parse(&row.attested_by)?;
         Ok(Line {
             index,
             channel: row.channel,
-            level: row.level,
+            level: attestation.to_level(row.level),
             time: minute(logged_ballot.time),
             serial_digest: row.serial_digest.parse().or_internal("invalid serial digest")?,
-            attested_by: column::from_json("ballots.attested_by", &row.attested_by)?,
+            attested_by: attestation.names,
+            approvals: attestation.approvals,
         })
     }
 

@@ -84,7 +84,7 @@ impl Fixture {
             channel: Channel::Electronic,
             level: Identification::Sms,
             serial_digest: Digest::of(b"serial"),
-            attested_by: Vec::new(),
+            attestation: crate::voting::casting::attestation::Attestation::default(),
         };
         let casts: Vec<CheckedBallot<'_>> = ballots.iter().map(cast).collect();
 

@@ -18,6 +18,7 @@ use yepiao_store::voting::{ballot, voter};
 use yepiao_store::{Connection, Timestamp};
 
 use crate::base::{clock, column};
+use crate::voting::casting::attestation::Attestation;
 use crate::voting::log::batch::{BallotKey, Batch, to_standing};
 use crate::voting::log::{parse_hash, to_i64, to_u64};
 use crate::{
@@ -53,7 +54,7 @@ pub(crate) struct CheckedBallot<'c> {
     /// Digest of the slip's serial.
     pub(crate) serial_digest: Digest,
     /// The witnesses who confirmed the voter.
-    pub(crate) attested_by: Vec<String>,
+    pub(crate) attestation: Attestation,
 }
 
 /// For each ballot of a poll, its leaf (even if it was already logged) or the refusal.
@@ -409,7 +410,7 @@ fn ballot_row(poll: &PollId, idx: i64, cast: &CheckedBallot<'_>) -> Result<ballo
         channel: cast.channel,
         level: cast.level,
         serial_digest: cast.serial_digest.to_string(),
-        attested_by: column::to_json("ballots.attested_by", &cast.attested_by)?,
+        attested_by: cast.attestation.to_json()?,
         void_idx: None,
         told: false,
     })

@@ -20,6 +20,7 @@ use yepiao_store::voting::voter;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::owners::messages::{self, NewMessage};
+use crate::owners::rolls;
 use crate::voting::casting::{factor, holders, id_digits};
 use crate::voting::opening::slips::{self, SlipChannel, VoidReason};
 use crate::voting::opening::voters;
@@ -47,6 +48,10 @@ pub fn send(
     let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
     holders::check_level_usable(ctx, access.community(), &row, Identification::Sms)?;
     let phone = voters::phone(ctx, &row)?.ok_or(Refusal::SlipNeedsPhone)?;
+    let holder_keys = holders::parse_holder_keys(&row)?;
+    if rolls::is_claimed_number(ctx, access.community(), &holder_keys, &phone)? {
+        return Err(Refusal::SlipNeedsRollPhone.into());
+    }
     if !id_digits::has_last_four(ctx, access.community(), &row)? {
         return Err(Refusal::SlipNeedsIdNumber.into());
     }

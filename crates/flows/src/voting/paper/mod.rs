@@ -59,6 +59,7 @@ pub use state::{
 };
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_crypto::hash::Digest;
+use yepiao_election::channels::approval::Approvals;
 use yepiao_election::channels::line::{Channel, Line, minute};
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
@@ -174,6 +175,7 @@ pub(crate) fn load_ballot_lines(ctx: &mut Context<'_>, poll: &PollId) -> Result<
             time: minute(leaf.time),
             serial_digest,
             attested_by: vec![name],
+            approvals: Approvals::default(),
         });
     }
 

@@ -342,6 +342,55 @@ refusal_table! {
              interest. Ask another member of staff to check your ID"
         ]
     ),
+    /// The poll's rules or its agenda rule out the check's method.
+    CheckMethodBarred => (
+        403,
+        "check_method_barred",
+        [
+            "这次表决不认这种核对方式。请带身份证找工作人员当面核对",
+            "This poll does not accept that kind of check. Show your ID card to a staff member in person"
+        ]
+    ),
+    NoNumberToCall => (
+        409,
+        "no_number_to_call",
+        [
+            "名册上没有这位业主的手机号，或者号码是后来加的、改的，不能用电话核对。请用视频核对",
+            "The roll came without a mobile number for this owner, or the number was added or changed later. Check them by video instead"
+        ]
+    ),
+    WitnessNeeded => (
+        403,
+        "witness_needed",
+        [
+            "这位业主是要登录“我家”，不是在登记。请计票人或上门人员核验",
+            "This owner is signing in to My Home, not registering. Ask a teller or canvasser to check them"
+        ]
+    ),
+    SecondApprovalNeeded => (
+        403,
+        "second_approval_needed",
+        [
+            "没有通知单，要两位工作人员各自当面、视频或电话核对过您，才能打开选票。请联系工作人员",
+            "Without your slip, two staff members must each check you in person, by video or by phone. Please contact the staff"
+        ]
+    ),
+    LinksNotOffered => (
+        409,
+        "links_not_offered",
+        [
+            "这次表决要扫通知单才能投票。请工作人员把通知单或纸质选票寄给您",
+            "You need your slip to vote in this poll. Ask staff to post you a slip or a paper ballot"
+        ]
+    ),
+    SlipNeedsRollPhone => (
+        409,
+        "slip_needs_roll_phone",
+        [
+            "这个手机号是业主登记时自己填的，不能用来发通知单。请两位工作人员各自视频核对，或者把通知单寄去",
+            "This number came from a registration, so it cannot receive a slip. Have two staff members check the owner by video, or post the slip"
+        ]
+    ),
     /// No household needs a public notice, because none is unreachable.
     NobodyUnreachable => (
         409,

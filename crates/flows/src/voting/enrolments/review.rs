@@ -1,0 +1,405 @@
+//! Lets staff look at, approve and reject claims. One that enrols a phone needs a reviewer who could
+//! not use it to vote alone.
+
+use yepiao_election::channels::approval::Method;
+use yepiao_store::accounts::{community, membership};
+use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::base::file::File;
+use yepiao_store::ids::{ClaimId, FileId, RollId};
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
+use yepiao_store::owners::enrolment::Way;
+use yepiao_store::voting::voter;
+use zeroize::Zeroizing;
+
+use crate::accounts::access;
+use crate::accounts::audit::{self, Action};
+use crate::accounts::events::{self, EventType};
+use crate::accounts::roles::Role;
+use crate::accounts::two_people::TwoPeople;
+use crate::owners::claimed_identity::ClaimedIdentity;
+use crate::owners::claims::{self, ClaimDetails, RollChange, photo};
+use crate::owners::identity_checks::{self, NewCheck};
+use crate::owners::pass::Owner;
+use crate::owners::rolls;
+use crate::voting::casting::{advance_check, ballot_access, independence};
+use crate::voting::check_offer;
+use crate::voting::enrolments::link;
+use crate::voting::enrolments::standing::{self, Stage, Standing};
+use crate::voting::polls::Poll;
+use crate::{CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result};
+
+/// For each owner, returns why the caller may not approve them as a reviewer.
+pub(crate) fn list_hindrances(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    owners: &[&Owner],
+) -> Result<Vec<Option<Refusal>>> {
+    let mut hindrances = vec![None; owners.len()];
+    let mut are_slips_issued = false;
+    for poll in check_offer::list_running_polls(ctx, access.community())? {
+        if check_offer::accepts_checks(ctx, &poll)? {
+            are_slips_issued |= voter::find_voter_list(ctx.conn, &poll.row.id)?.is_some();
+            let account = &access.caller().account;
+            let found = ballot_access::list_approver_hindrances(ctx, &poll, account, owners)?;
+            for (hindrance, in_poll) in hindrances.iter_mut().zip(found) {
+                *hindrance = hindrance.or(in_poll);
+            }
+        }
+    }
+
+    if !are_slips_issued && will_print_slips_for_colleagues(ctx, access)? {
+        hindrances.fill(Some(Refusal::ChairPrintsSlips));
+    }
+    Ok(hindrances)
+}
+
+/// A chair's approvals lapse when she issues the slips, so she leaves them to any colleagues.
+fn will_print_slips_for_colleagues(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<bool> {
+    if !access.roles().contains(&Role::Chair) {
+        return Ok(false);
+    }
+
+    let staff = membership::page(ctx.conn, access.community(), StaffCursor::START, i64::MAX)?;
+    Ok(staff.iter().any(|row| {
+        row.membership.account_id != access.caller().account
+            && matches!(row.membership.role, Role::Member | Role::Supervisor)
+    }))
+}
+
+/// Returns the listed owner whom a claim names, or `None` if the roll must change first.
+fn find_listed_owner(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    identity: &ClaimedIdentity,
+) -> Result<Option<Owner>> {
+    match advance_check::find_owner(ctx, access, identity) {
+        Err(Error::Refused(Refusal::OwnerUnknown | Refusal::OwnerDeceased)) => Ok(None),
+        found => found,
+    }
+}
+
+/// Returns why the caller may not review a registration's photo.
+fn find_hindrance(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    claim: &Claim,
+) -> Result<Option<Refusal>> {
+    let Some(identity) = claims::find_identity(ctx, claim)? else {
+        return Ok(Some(Refusal::ClaimDecided));
+    };
+    let listed = find_listed_owner(ctx, access, &identity)?;
+    let owner = listed.unwrap_or_else(|| identity.to_unlisted_owner(ctx, access.community()));
+    Ok(list_hindrances(ctx, access, &[&owner])?.pop().flatten())
+}
+
+/// Returns why the caller may not see a registration's photo.
+fn find_photo_refusal(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    standing: &Standing,
+) -> Result<Option<Refusal>> {
+    if access.has_permission(Permission::SeeReviewedPhotos) {
+        return Ok(None);
+    }
+    if !matches!(standing.stage(), Stage::InReview | Stage::Rejected) {
+        return Ok(Some(Refusal::PhotoNotInQueue));
+    }
+    find_hindrance(ctx, access, &standing.claim)
+}
+
+pub struct IdPhoto {
+    claim: ClaimId,
+    pub file: File,
+}
+
+/// Finds the photo with which another phone is enrolled for the same owner.
+fn find_earlier_photo(
+    ctx: &mut Context<'_>,
+    claim: &Claim,
+    owner: &Owner,
+) -> Result<Option<IdPhoto>> {
+    let checks = identity_checks::list_current(ctx, &claim.community_id, owner)?;
+    for earlier in checks.into_iter().filter_map(|check| check.claim_id) {
+        if earlier != claim.id
+            && let Some(file) = photo::find(ctx, &earlier)?
+        {
+            return Ok(Some(IdPhoto { claim: earlier, file }));
+        }
+    }
+    Ok(None)
+}
+
+/// What a reviewer needs to enrol a claim's phone.
+pub struct EnrolmentReview {
+    pub standing: Standing,
+    pub photo: Option<File>,
+    /// Why the caller may not see `photo`.
+    pub photo_refusal: Option<Refusal>,
+    /// The handwritten code, if the caller may see the photo.
+    pub code: Option<Zeroizing<String>>,
+    pub earlier_photo: Option<IdPhoto>,
+    /// Whether another phone is enrolled for this owner.
+    pub is_repeat: bool,
+    /// The number on the roll, while the registration is waiting for a live check.
+    pub number_to_call: Option<Zeroizing<String>>,
+}
+
+/// Returns everything about a claim. The access is recorded in the audit log.
+pub fn look(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+) -> Result<(ClaimDetails, EnrolmentReview)> {
+    let details = claims::get_details(ctx, access, id)?;
+    let claim = &details.claim;
+    let standing = standing::load(ctx, claim)?;
+    let photo = photo::find(ctx, id)?;
+    let photo_refusal = find_photo_refusal(ctx, access, &standing)?;
+    let shows_photo = photo.is_some() && photo_refusal.is_none();
+
+    let code = details.person.as_ref().and_then(|person| person.code.clone());
+    let mut review = EnrolmentReview {
+        standing,
+        photo,
+        photo_refusal,
+        code: code.filter(|_| shows_photo),
+        earlier_photo: None,
+        is_repeat: false,
+        number_to_call: None,
+    };
+
+    if let Some(identity) = claims::find_identity(ctx, claim)?
+        && let Some(owner) = find_listed_owner(ctx, access, &identity)?
+    {
+        let checks = identity_checks::list_current(ctx, access.community(), &owner)?;
+        review.is_repeat = checks.iter().any(|check| check.claim_id.as_ref() != Some(id));
+        if shows_photo {
+            review.earlier_photo = find_earlier_photo(ctx, claim, &owner)?;
+        }
+        if review.standing.stage() == Stage::NeedsLiveCheck && accepts_calls(ctx, access)? {
+            let number = rolls::find_number_to_call(ctx, access.community(), &owner.holder);
+            review.number_to_call = number?;
+        }
+    }
+    Ok((details, review))
+}
+
+fn accepts_calls(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<bool> {
+    let polls = check_offer::list_running_polls(ctx, access.community())?;
+    Ok(polls.iter().all(|poll| check_offer::accepts_method(poll, Method::Call)))
+}
+
+/// Returns a claim's document, its photo or the owner's earlier photo. The access is logged.
+pub fn open_file(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+    file: &FileId,
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    let claim = claims::get(ctx, access, id)?;
+    let Some(wanted) = find_photo(ctx, access, &claim, file)? else {
+        return claims::get_file(ctx, access, id, file);
+    };
+
+    let standing = standing::load(ctx, &claim)?;
+    match find_photo_refusal(ctx, access, &standing)? {
+        Some(refusal) => Err(refusal.into()),
+        None => photo::open(ctx, access, &wanted.claim, &wanted.file),
+    }
+}
+
+/// Finds a file among the photos that the review of a claim shows.
+fn find_photo(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    claim: &Claim,
+    id: &FileId,
+) -> Result<Option<IdPhoto>> {
+    let Some(file) = photo::find(ctx, &claim.id)? else { return Ok(None) };
+    if file.id == *id {
+        return Ok(Some(IdPhoto { claim: claim.id.clone(), file }));
+    }
+
+    let Some(identity) = claims::find_identity(ctx, claim)? else { return Ok(None) };
+    let Some(owner) = find_listed_owner(ctx, access, &identity)? else { return Ok(None) };
+    Ok(find_earlier_photo(ctx, claim, &owner)?.filter(|photo| photo.file.id == *id))
+}
+
+/// A reviewer's approval.
+pub struct Approval<'a> {
+    /// The claim's version that the reviewer saw.
+    pub version: i64,
+    pub base: Option<&'a RollId>,
+    /// `None` if the roll already lists the owner.
+    pub change: Option<RollChange>,
+    pub answer: Option<&'a str>,
+}
+
+/// Supervisors share the queue, but only the preparatory group may change the roll.
+fn authorize_roll_change(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<CommunityAccess> {
+    access::authorize(ctx, access.caller(), access.community(), Permission::DecideClaims)
+}
+
+/// Loads a claim for a decision, and whether that decision is about a photo.
+fn lock_claim(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+    version: i64,
+) -> Result<(Standing, bool)> {
+    community::lock(ctx.conn, access.community())?;
+    let claim = claims::get(ctx, access, id)?;
+    if claim.version != version {
+        return Err(Refusal::Stale.into());
+    }
+    Ok((standing::load(ctx, &claim)?, photo::find(ctx, id)?.is_some()))
+}
+
+/// Confirms a claim. If it has a photo, this also enrols its phone.
+pub fn approve(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+    approval: &Approval<'_>,
+) -> Result<Claim> {
+    let Approval { version, base, answer, .. } = *approval;
+    let (standing, has_photo) = lock_claim(ctx, access, id, version)?;
+    let claim = &standing.claim;
+    if claims::can_reopen(ctx, claim)? {
+        claims::reopen(ctx, id)?;
+    } else if claim.state != ClaimStatus::Open && !standing.has_returned() {
+        return Err(Refusal::ClaimDecided.into());
+    }
+
+    let is_undecided = claim.state != ClaimStatus::Confirmed;
+    let needs_change = Refusal::Field { field: "becomes", reason: FieldError::Empty };
+    match approval.change.as_ref().filter(|_| is_undecided) {
+        Some(change) => {
+            let team = authorize_roll_change(ctx, access)?;
+            claims::confirm(ctx, &team, id, version, base, change, answer)?;
+        }
+        None if standing.enrolment.way.is_none() => return Err(needs_change.into()),
+        None if !has_photo => return Err(Refusal::PhotoMissing.into()),
+        None => {}
+    }
+
+    if has_photo {
+        let identity = claims::find_identity(ctx, claim)?.ok_or(Refusal::ClaimDecided)?;
+        let owner = find_listed_owner(ctx, access, &identity)?.ok_or(needs_change)?;
+        if let Some(refusal) = list_hindrances(ctx, access, &[&owner])?.pop().flatten() {
+            return Err(refusal.into());
+        }
+
+        save_approval(ctx, access, id, &owner, answer)?;
+        let check =
+            NewCheck { id: ctx.new_id(), owner: &owner, method: Method::Photo, claim: Some(id) };
+        identity_checks::add(ctx, access, &check)?;
+        photo::schedule_erasure(ctx, id)?;
+
+        let details = [("check", check.id.as_str().into())];
+        audit::record_in_community(ctx, access, Action::OwnerChecked, id, &details)?;
+    }
+    claims::get(ctx, access, id)
+}
+
+/// Confirms a listed owner's registration, or reports a further approval of a confirmed one.
+fn save_approval(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+    owner: &Owner,
+    answer: Option<&str>,
+) -> Result<()> {
+    let claim = claims::get(ctx, access, id)?;
+    if claim.state != ClaimStatus::Confirmed {
+        return claims::confirm_listed(ctx, access, &claim, &owner.holder, answer);
+    }
+
+    if claim.decided_at != Some(ctx.now) {
+        events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
+    }
+    Ok(())
+}
+
+/// Does what a live check means for its registration. The caller stores the check itself.
+pub(crate) fn approve_live(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: Option<&Poll>,
+    id: &ClaimId,
+    owner: &Owner,
+) -> Result<()> {
+    let claim = claim::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
+    if claims::can_reopen(ctx, &claim)? {
+        claims::reopen(ctx, id)?;
+    }
+
+    // An owner who needs two people must learn now that these accounts count as one.
+    let standing = standing::load(ctx, &claim)?;
+    if let Some(poll) = poll.filter(|_| standing.enrolment.way == Some(Way::NoSlip)) {
+        let caller = poll.identify(ctx, &access.caller().account)?;
+        for check in &standing.checks {
+            if check.is_valid()
+                && link::can_replace_slip(check)
+                && check.row.witness_id != *caller.account()
+            {
+                let first = independence::identify_witness(ctx, poll, &check.row)?;
+                TwoPeople::new(first, caller.clone(), Refusal::SameHand)?;
+            }
+        }
+    }
+    save_approval(ctx, access, id, owner, None)
+}
+
+/// A reviewer's rejection.
+pub struct Rejection<'r> {
+    pub version: i64,
+    /// The name of a [`claim::RejectionReason`].
+    pub reason: &'r str,
+    pub answer: Option<&'r str>,
+    /// Whether to take back a confirmation.
+    pub undo: bool,
+}
+
+/// Rejects a claim, which ends its approvals. The owner of a registration can try again.
+pub fn reject(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+    rejection: &Rejection<'_>,
+) -> Result<Claim> {
+    let Rejection { version, reason, answer, undo } = *rejection;
+    let (standing, has_photo) = lock_claim(ctx, access, id, version)?;
+    let claim = &standing.claim;
+
+    if standing.enrolment.way.is_none() || (undo && claims::has_changed_roll(ctx, claim)?) {
+        let team = authorize_roll_change(ctx, access)?;
+        let reject = if undo { claims::undo } else { claims::reject };
+        return reject(ctx, &team, id, version, reason, answer);
+    }
+
+    // Somebody who may not approve an owner must not be able to keep her from voting either.
+    let hindrance = find_hindrance(ctx, access, claim)?;
+    if let Some(refusal) =
+        hindrance.filter(|refusal| has_photo || *refusal == Refusal::ReviewerBarred)
+    {
+        return Err(refusal.into());
+    }
+
+    if claim.state == ClaimStatus::Confirmed && (undo || standing.has_returned()) {
+        if claims::has_changed_roll(ctx, claim)? {
+            // The roll stays as it is, and the owner can register again as a listed owner.
+            identity_checks::end_by_claim(ctx, id, Some(&access.caller().account))?;
+            audit::record_in_community(ctx, access, Action::ClaimRejected, id, &[])?;
+            return claims::get(ctx, access, id);
+        }
+        claims::reopen(ctx, id)?;
+    }
+    claims::reject(ctx, access, id, version, reason, answer)
+}

@@ -1,0 +1,117 @@
+//! Works out where a registration stands. Nothing of this is stored, so an approval stops counting
+//! as soon as its approver handles the owner's slip or becomes a candidate.
+
+use std::collections::{BTreeSet, HashMap};
+
+use yepiao_election::channels::approval::Method;
+use yepiao_store::ids::{ClaimId, CommunityId};
+use yepiao_store::owners::claim::{Claim, ClaimStatus};
+use yepiao_store::owners::enrolment::{self, Enrolment, Way};
+
+use crate::owners::identity_checks::{self, Check};
+use crate::voting::casting::ballot_access;
+use crate::{Context, OptionExt as _, Refusal, Result};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Stage {
+    NeedsPhoto,
+    /// It is in the reviewers' queue.
+    InReview,
+    NeedsLiveCheck,
+    Rejected,
+    Enrolled,
+    /// It was withdrawn, or its approvals have expired or were replaced or revoked.
+    Ended,
+}
+
+pub struct Standing {
+    pub claim: Claim,
+    pub enrolment: Enrolment,
+    /// Every approval that it has had, newest first.
+    pub checks: Vec<Check>,
+}
+
+fn is_hindered_by(check: &Check, refusal: Refusal) -> bool {
+    check.ballots.iter().any(|ballot| ballot.hindrance == Some(refusal))
+}
+
+impl Standing {
+    /// Lists the approvals that count in every running poll. Whether the owner has a vote there is
+    /// another matter, which a further approval would not change.
+    fn list_usable(&self) -> impl Iterator<Item = &Check> {
+        self.checks.iter().filter(|check| {
+            check.is_valid()
+                && !is_hindered_by(check, Refusal::CheckWitnessBarred)
+                && !is_hindered_by(check, Refusal::CheckMethodBarred)
+        })
+    }
+
+    /// Counts the people whose approvals help to replace the slip.
+    pub fn count_live_approvals(&self) -> usize {
+        let live = self.list_usable().filter(|check| super::link::can_replace_slip(check));
+        live.map(|check| &check.row.witness_id).collect::<BTreeSet<_>>().len()
+    }
+
+    /// Whether its photo needs another reviewer, because the first one no longer counts.
+    pub(super) fn has_returned(&self) -> bool {
+        let needs_other_reviewer = |check: &Check| {
+            check.is_valid()
+                && check.row.method == Method::Photo
+                && !is_hindered_by(check, Refusal::CheckMethodBarred)
+        };
+        self.list_usable().next().is_none() && self.checks.iter().any(needs_other_reviewer)
+    }
+
+    pub fn stage(&self) -> Stage {
+        let Enrolment { way, sent_at, .. } = self.enrolment;
+        match self.claim.state {
+            ClaimStatus::Withdrawn => return Stage::Ended,
+            ClaimStatus::Rejected => return Stage::Rejected,
+            ClaimStatus::Open if way.is_none() || sent_at.is_some() => return Stage::InReview,
+            ClaimStatus::Open if way == Some(Way::Photo) => return Stage::NeedsPhoto,
+            ClaimStatus::Open | ClaimStatus::Confirmed => {}
+        }
+
+        let is_enrolled = match way {
+            Some(Way::NoSlip) => self.count_live_approvals() >= 2,
+            _ => self.list_usable().next().is_some(),
+        };
+        if is_enrolled {
+            Stage::Enrolled
+        } else if !self.checks.is_empty() && !self.checks.iter().any(Check::is_valid) {
+            Stage::Ended
+        } else if way != Some(Way::NoSlip) && self.has_returned() {
+            Stage::InReview
+        } else {
+            Stage::NeedsLiveCheck
+        }
+    }
+}
+
+pub fn load(ctx: &mut Context<'_>, claim: &Claim) -> Result<Standing> {
+    let enrolment = enrolment::get(ctx.conn, &claim.id)?;
+    let standings = load_all(ctx, &claim.community_id, vec![(claim.clone(), enrolment)]);
+    standings?.pop().or_inconsistent(&claim.id, "has no standing")
+}
+
+/// Loads any number of a community's registrations with shared queries.
+pub(super) fn load_all(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    claims: Vec<(Claim, Enrolment)>,
+) -> Result<Vec<Standing>> {
+    let ids: Vec<&ClaimId> = claims.iter().map(|(claim, _)| &claim.id).collect();
+    let mut checks = identity_checks::list_by_claims(ctx, community, &ids)?;
+    ballot_access::add_to_checks(ctx, community, &mut checks)?;
+
+    let mut by_claim: HashMap<Option<ClaimId>, Vec<Check>> = HashMap::new();
+    for check in checks {
+        by_claim.entry(check.row.claim_id.clone()).or_default().push(check);
+    }
+
+    let to_standing = |(claim, enrolment): (Claim, Enrolment)| {
+        let checks = by_claim.remove(&Some(claim.id.clone())).unwrap_or_default();
+        Standing { claim, enrolment, checks }
+    };
+    Ok(claims.into_iter().map(to_standing).collect())
+}
