@@ -1,4 +1,4 @@
-//! Routes through which an owner requests an in-person identity check.
+//! Routes through which an owner requests a live identity check.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
