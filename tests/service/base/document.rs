@@ -94,7 +94,8 @@ fn every_tag_is_used_and_in_one_group() {
 
 /// Public POST routes that take no idempotency key. They are safe to repeat, and responses with
 /// tokens must not be stored for a day.
-const KEYLESS: [&str; 8] = [
+const KEYLESS: [&str; 9] = [
+    "/ballot-links",
     "/owner/check-requests",
     "/trustee/",
     "/cast-sessions",

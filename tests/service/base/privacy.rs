@@ -143,6 +143,15 @@ fn assert_no_owner_data_leaks(server: Server) {
     let held = claims::submit(&server, &election.community, &claim);
     held.attaches(&server, "image/jpeg", &photo(60, 40)).ok(201);
 
+    let mut registration = claim.clone();
+    registration["way"] = "photo".into();
+    let registered = server.post(&claims, &registration).ok(201);
+    let key = registered["key"].as_str().unwrap();
+    let number = registered["number"].as_str().unwrap();
+    let upload =
+        server.request("PUT", &format!("/api/v1/public/claims/{number}/photo?consent=true"));
+    upload.header("Yepiao-Secret", key).raw("image/jpeg", &photo(60, 40)).send().ok(200);
+
     let mut errors =
         vec![held.attaches(&server, "image/jpeg", format!("<svg>{note}</svg>").as_bytes())];
     for (field, value) in [
@@ -205,6 +214,7 @@ fn assert_no_owner_data_leaks(server: Server) {
     let listed = [
         format!("/api/v1/communities/{}/audit?limit=200", election.community),
         format!("/api/v1/communities/{}/claims", election.community),
+        format!("/api/v1/communities/{}/claim-queue", election.community),
         format!("/api/v1/communities/{}/issues", election.community),
         format!("{path}/nominations"),
         path.clone(),
@@ -218,6 +228,7 @@ fn assert_no_owner_data_leaks(server: Server) {
     let nominee = nominee.secret;
     let secrets = [
         ("claim's secret", held.as_str()),
+        ("registration's key", key),
         ("nominee's secret", nominee.as_str()),
         ("pass", pass.as_str()),
     ];

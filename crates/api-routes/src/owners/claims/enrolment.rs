@@ -178,7 +178,7 @@ async fn move_registration(
     let secret = call.secret();
     let cookie = VisitorCookie::of_registrations(&call);
 
-    let moved = call.write_anonymous_value(move |ctx| {
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
         // Staff can obtain an owner's pass, and reviewers have seen the code.
         let (claim, proof) = claims::find_by_secret(ctx, &path.number, &secret)?;
         if proof != Proof::Receipt {
@@ -194,8 +194,8 @@ async fn move_registration(
         let response =
             reply::json(200, &HeldRegistration { key: key.secret.clone(), claim: state })?;
         Ok(Ok(cookie.set(response, &community, &key.to_cookie(), ctx.now)))
-    });
-    Ok(reply::send(moved.await?.map_err(|refusal| call.problem(refusal.into()))?))
+    })
+    .await
 }
 
 /// Remove a registration from this browser.

@@ -22,7 +22,7 @@ const SECRET_HEADER: &str = "Yepiao-Secret";
 const SIGNATURE_HEADER: &str = "Yepiao-Signature";
 
 /// Fields that hold a credential. OpenAPI has no security scheme for one that is sent in the body.
-const BODY_CREDENTIALS: [&str; 4] = ["secret", "session", "proof", "password"];
+const BODY_CREDENTIALS: [&str; 5] = ["secret", "key", "session", "proof", "password"];
 
 /// Adds the security schemes, and makes a staff session the default.
 pub(super) fn add_schemes(document: &mut OpenApi) {

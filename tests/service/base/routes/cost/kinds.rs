@@ -44,6 +44,8 @@ pub(super) struct Reading {
 pub(super) const READS_EVERYTHING: &[Reading] = &[
     // Ends every check by one witness.
     Reading { measured: "", once: "voting_revoke_checks", without_data: "" },
+    // Checks or counts every recent registration.
+    Reading { measured: "", once: "", without_data: "claims_show_queue public_count_registrations" },
     // The whole record, or a whole archive.
     Reading {
         measured: "counting_record counting_people counting_download_full_record",
@@ -177,7 +179,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
     (
         "reads or writes one file, or the few of one folder",
         "polls_upload_annex polls_download_annex public_download_public_annex lists_download_list_annex lists_upload_scan
-         lists_download_scan claims_paper claims_attach claims_detach issues_add_issue_photo issues_download_issue_photo
+         lists_download_scan claims_paper claims_send_photo claims_attach claims_detach issues_add_issue_photo issues_download_issue_photo
          filing_list_documents filing_add_document filing_download_document filing_remove_document papers_show_scan
          papers_keep_scan slips_show_visit_photo notices_show_photo notices_download_taken_down_file
          rulings_upload_order rulings_download_order",
@@ -189,6 +191,8 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
     (
         "finds one row by its key",
         "claims_request_claimant_code claims_create_claimant_pass
+         claims_change_way claims_move_registration claims_forget_registration claims_list_registrations
+         claims_create_registered_pass
          claims_look claims_reject claims_withdraw units_look imports_discard imports_forget_word
          issues_assign_issue issues_link_issue issues_look_at_issue issues_reply_to_issue
          issues_add_to_issue issues_approve_issue_reply issues_list_own_issues public_add_to_objection public_list_own_objections
@@ -207,7 +211,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          public_sign_owner_out
          voting_send_code voting_confirm voting_refer voting_report voting_request_reminder
          voting_request_by_address voting_finish_request voting_ask_for_code voting_release voting_take_out
-         voting_show_callbacks voting_look_up_voter voting_decline_owner
+         voting_show_callbacks voting_deliver_links voting_look_up_voter voting_decline_owner
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
          papers_issue papers_hand_over papers_receive papers_look_up_envelope papers_reverse_rejection
