@@ -16,6 +16,7 @@ pub(crate) mod counting;
 pub(crate) mod deliveries;
 pub(crate) mod disclosure;
 pub(crate) mod drafts;
+pub(crate) mod enrolments;
 pub(crate) mod erasure;
 pub(crate) mod events;
 pub(crate) mod evidence;
