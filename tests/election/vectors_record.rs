@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 use yepiao::crypto::ed25519::SigningKey;
 use yepiao::crypto::hash::Digest;
 use yepiao::election::certificate::{self, Item, Kind, Parts};
+use yepiao::election::channels::approval::Approvals;
 use yepiao::election::channels::check as annex;
 use yepiao::election::channels::line::{self, Channel, Line, minute, serial_digest};
 use yepiao::election::channels::turnout::{Participation, paper_voters};
@@ -161,6 +162,7 @@ fn lines(poll: &Poll, history: &History) -> Vec<Line> {
             } else {
                 Vec::new()
             },
+            approvals: Approvals::default(),
         }
     };
     entries.into_iter().map(line).collect()

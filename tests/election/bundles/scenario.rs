@@ -12,6 +12,7 @@ use yepiao::election::audit::Status;
 use yepiao::election::ballot::check::check;
 use yepiao::election::ballot_box::{BallotBox, Countable};
 use yepiao::election::certificate::{Decision, Sources};
+use yepiao::election::channels::approval::Approvals;
 use yepiao::election::channels::line::{self, Channel, Line, minute, serial_digest};
 use yepiao::election::channels::turnout::Participation;
 use yepiao::election::count::Count;
@@ -176,6 +177,7 @@ impl<'w> Scenario<'w> {
                     &credential.to_string(),
                 ),
                 attested_by: if witness { vec!["网格长".into()] } else { Vec::new() },
+                approvals: Approvals::default(),
             })
         };
         (0..).zip(&self.entries).filter_map(line).collect()

@@ -5,6 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::rules::Identification;
 
+/// Follows the name of an approver who checked the voter before the session, so that the record
+/// does not imply that they saw the vote cast.
+pub const IN_ADVANCE: &str = "（事先核验）";
+
 /// How a staff member checked that an owner is who she says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -37,6 +41,12 @@ pub enum Link {
     Service,
 }
 
+impl Link {
+    const fn is_slip(&self) -> bool {
+        matches!(self, Self::Slip)
+    }
+}
+
 /// The approvals and the link on which a ballot rests.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Approvals {
@@ -44,7 +54,7 @@ pub struct Approvals {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub methods: Vec<Method>,
     /// Where the link came from.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Link::is_slip")]
     pub link: Link,
 }
 
@@ -61,8 +71,16 @@ impl Approvals {
         }
     }
 
+    /// Whether `names` begins with a different person for each method.
+    pub(super) fn are_named_by(&self, names: &[String]) -> bool {
+        match names.get(..self.methods.len()) {
+            Some([first, second]) => to_person(first) != to_person(second),
+            approvers => approvers.is_some(),
+        }
+    }
+
     /// Whether these approvals are what a ballot with this ID method needs.
-    pub(crate) fn support(&self, level: Identification) -> bool {
+    pub(super) fn support(&self, level: Identification) -> bool {
         if !self.methods.is_empty() {
             return self.to_level() == Some(level);
         }
@@ -75,4 +93,8 @@ impl Approvals {
             }
         }
     }
+}
+
+fn to_person(name: &str) -> &str {
+    name.strip_suffix(IN_ADVANCE).unwrap_or(name)
 }

@@ -41,8 +41,8 @@ pub struct Line {
     pub index: u64,
     /// The channel.
     pub channel: Channel,
-    /// How the voter was identified, in addition to the slip. For a paper ballot, this applies to
-    /// the person who handed it in.
+    /// How the voter was identified, apart from holding the ballot link. For a paper ballot, this
+    /// applies to the person who handed it in.
     pub level: Identification,
     /// The leaf's time, Unix milliseconds UTC, rounded down to the minute.
     pub time: u64,
@@ -101,9 +101,15 @@ pub enum LineProblem {
     /// A witness or a helper is not named.
     #[error("attested_by: at least one name is required")]
     NotAttested,
-    /// The ID method needs other approvals, or an approver is not named.
-    #[error("methods: the approvals do not match the ID method")]
+    /// The ID method needs other approvals, or another source of the ballot link.
+    #[error("the approvals do not match the ID method")]
     NotApproved,
+    /// An approver is not named, or one person gave both approvals.
+    #[error("attested_by: each approval needs a different approver")]
+    Approvers,
+    /// A paper ballot has approvals, or an ID method that consists of them.
+    #[error("a paper ballot cannot rest on a registration")]
+    ApprovedPaper,
     /// A public line names a witness.
     #[error("attested_by: not allowed in a record of this format")]
     NotPublic,
@@ -124,17 +130,27 @@ pub(crate) fn is_plain_name(name: &str) -> bool {
 }
 
 impl Line {
-    fn check_time(&self) -> Result<(), LineProblem> {
-        if minute(self.time) == self.time { Ok(()) } else { Err(LineProblem::Minute) }
+    /// Makes the checks that need no names, and so apply to both editions.
+    fn check_without_names(&self) -> Result<(), LineProblem> {
+        if minute(self.time) != self.time {
+            return Err(LineProblem::Minute);
+        }
+
+        let is_registered = self.approvals != Approvals::default()
+            || matches!(self.level, Identification::Photo | Identification::TwoWitnesses);
+        if self.channel == Channel::Paper && is_registered {
+            return Err(LineProblem::ApprovedPaper);
+        }
+        Ok(())
     }
 
     fn check_public(&self) -> Result<(), LineProblem> {
-        self.check_time()?;
+        self.check_without_names()?;
         if self.attested_by.is_empty() { Ok(()) } else { Err(LineProblem::NotPublic) }
     }
 
     fn check(&self) -> Result<(), LineProblem> {
-        self.check_time()?;
+        self.check_without_names()?;
 
         let names = &self.attested_by;
         let needs_witness =
@@ -142,8 +158,11 @@ impl Line {
         if needs_witness && names.is_empty() {
             return Err(LineProblem::NotAttested);
         }
-        if !self.approvals.support(self.level) || names.len() < self.approvals.methods.len() {
+        if !self.approvals.support(self.level) {
             return Err(LineProblem::NotApproved);
+        }
+        if !self.approvals.are_named_by(names) {
+            return Err(LineProblem::Approvers);
         }
 
         let is_first_occurrence =
@@ -172,6 +191,11 @@ pub fn parse_public(bytes: &[u8]) -> Result<Vec<Line>, LineFault> {
 pub(crate) fn check_all(lines: &[Line]) -> Result<(), LineFault> {
     let mut lines = (1..).zip(lines);
     lines.try_for_each(|(line, one)| one.check().map_err(|problem| LineFault { line, problem }))
+}
+
+/// Finds the line of a log entry in sorted `lines`.
+pub(crate) fn find(lines: &[Line], index: u64) -> Option<&Line> {
+    lines.get(lines.binary_search_by_key(&index, |line| line.index).ok()?)
 }
 
 type Check = fn(&Line) -> Result<(), LineProblem>;

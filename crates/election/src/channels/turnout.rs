@@ -3,16 +3,17 @@
 //!
 //! A voter is included if the log has a counted electronic ballot or a `paper` entry for them.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::group::Encoding;
 
-use super::line::{Channel, Line};
+use super::line::{self, Channel, Line};
 use crate::credential::CredentialList;
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
 use crate::log::replay::{History, LoggedPaper};
+use crate::rules::Identification;
 use crate::weight::Weight;
 
 /// The turnout, in people and in units of 0.01 m².
@@ -74,10 +75,7 @@ impl Participation {
 
         for ballot in history.counting() {
             let index = ballot.index;
-            let line = lines
-                .binary_search_by_key(&index, |line| line.index)
-                .ok()
-                .and_then(|at| lines.get(at));
+            let line = line::find(lines, index);
             let channel =
                 line.map(|line| line.channel).filter(|channel| *channel != Channel::Paper);
             let weight =
@@ -140,4 +138,17 @@ pub fn paper_voters(
 fn weight(area: &CredentialList, credential: &Encoding) -> Option<Weight> {
     let (_, entry) = area.find(credential)?;
     Some(Weight { people: 1, area: entry.weight })
+}
+
+/// Counts the online ballots that are in the tally, by ID method. `lines` must be sorted.
+pub fn count_ballots_by_level(
+    history: &History,
+    lines: &[Line],
+) -> BTreeMap<Identification, usize> {
+    let mut counts: BTreeMap<Identification, usize> = BTreeMap::new();
+    for line in history.counting().filter_map(|ballot| line::find(lines, ballot.index)) {
+        let count = counts.entry(line.level).or_default();
+        *count = count.saturating_add(1);
+    }
+    counts
 }

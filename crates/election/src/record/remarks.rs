@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use yepiao_crypto::group::Encoding;
 
 use crate::certificate::{CountedItem, Decision, SecondTallyItem, follow_majorities};
-use crate::channels::line::Line;
+use crate::channels::line::{self, Line};
 use crate::channels::turnout::Participation;
 use crate::credential::CredentialList;
 use crate::log::opening::Opening;
@@ -133,29 +133,13 @@ fn levels(facts: &RecordFacts<'_>) -> BTreeMap<Identification, Weight> {
     let ballots = facts.history.counting().map(|ballot| (ballot.index, ballot.credential));
     let papers = facts.history.papers.iter().map(|paper| (paper.index, paper.credential));
     for (index, credential) in ballots.chain(papers) {
-        let line = find_line(facts.lines, index);
+        let line = line::find(facts.lines, index);
         let (Some(line), Some(area)) = (line, area(facts, &credential)) else { continue };
         let sum = levels.entry(line.level).or_default();
         // A record without faults cannot overflow here, because its turnout is within the roll.
         *sum = sum.plus(Weight { people: 1, area }).unwrap_or(*sum);
     }
     levels
-}
-
-pub(super) fn count_ballots_by_level(
-    history: &History,
-    lines: &[Line],
-) -> BTreeMap<Identification, usize> {
-    let mut counts: BTreeMap<Identification, usize> = BTreeMap::new();
-    for line in history.counting().filter_map(|ballot| find_line(lines, ballot.index)) {
-        let count = counts.entry(line.level).or_default();
-        *count = count.saturating_add(1);
-    }
-    counts
-}
-
-fn find_line(lines: &[Line], index: u64) -> Option<&Line> {
-    lines.get(lines.binary_search_by_key(&index, |line| line.index).ok()?)
 }
 
 fn area(facts: &RecordFacts<'_>, credential: &Encoding) -> Option<u64> {

@@ -1,8 +1,9 @@
 /** What has to be said beside a result, in the words of `yepiao verify`: a paragraph each. */
-import type { Identification } from '../audit/record/rules.ts';
+import { IDENTIFICATIONS } from '../audit/record/rules.ts';
 import { lessOf, type Weight } from '../audit/outcome/weight.ts';
 import { said, shown, type Said } from '../audit/said.ts';
 import { KEYS } from '../public/items/words.ts';
+import { describeIdMethod } from '../public/result/id-methods.ts';
 import { area, people } from './figures.ts';
 import { areBallotsSigned, isPaperOnly } from './paper-only.ts';
 import { W } from './words.ts';
@@ -53,20 +54,11 @@ function maker({ madeBy, log }: RecordView): Said[] {
   return [madeBy === 'service' ? W.byService : W.byAuthority];
 }
 
-const LEVELS: Readonly<Record<Identification, Said>> = {
-  sms: said('短信验证码', 'by SMS code'),
-  witness: said('当面看证件', 'by an in-person ID check'),
-  official: said('官方实名认证', 'by an official real-name service'),
-  digits: said('身份证号后四位', 'by the last four digits of the ID number (weak)'),
-};
-const LEVEL_ORDER = Object.keys(LEVELS) as readonly Identification[];
-
 /** How voters were recognised; the weak way is called so. */
 export function levels({ remarks, log, disclosure }: RecordView): Said[] {
-  const each = LEVEL_ORDER.flatMap((level): Said[] => {
+  const each = IDENTIFICATIONS.flatMap((level): Said[] => {
     const weight = remarks.ballotLevels.get(level);
-    const name = LEVELS[level];
-    return weight ? [said(`${name.zh} ${people(weight.people).zh}`, `${people(weight.people).en} ${name.en}`)] : [];
+    return weight ? [describeIdMethod(level, Number(weight.people))] : [];
   });
   if (areBallotsSigned({ disclosure })) each.push(said(`在记名选票上签名 ${log.papers} 人`, `${log.papers} by a signature on the ballot`));
   else if (log.papers > 0) each.push(said(`纸质选票在信封上签名 ${log.papers} 人`, `${log.papers} by a signature on the envelope of a paper ballot`));

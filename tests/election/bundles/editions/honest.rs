@@ -24,7 +24,7 @@ use crate::bundles::world::{AREAS, END, Setup, World};
 use crate::disclosure_samples::{order, short_notice};
 
 /// Checks that both editions are valid and agree, and returns the audit of the full one.
-fn verify(case: &str, draft: &Draft<'_>) -> AuditedRecord {
+pub(super) fn verify(case: &str, draft: &Draft<'_>) -> AuditedRecord {
     let [full, public] = audit_editions(case, &draft.publish());
     for audited in [&full, &public] {
         let edition = audited.report.edition;

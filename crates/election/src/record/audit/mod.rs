@@ -44,6 +44,7 @@ use super::supplement::Supplement;
 use crate::audit::{AuditedArchive, Progress, Stage, audit_alone, audit_pair};
 use crate::certificate::{CountedItem, Decision};
 use crate::channels::public_turnout::PublicTurnout;
+use crate::channels::turnout::count_ballots_by_level;
 use crate::credential::CredentialList;
 use crate::disclosure::{Attested, Facts};
 use crate::envelope::{EnvelopeNote, Note};
@@ -583,9 +584,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let participation = participation.filter(|_| is_full);
         let cosigned = self.check_checkpoint(&setup, history.as_ref());
 
-        let ballots_by_level = history
-            .as_ref()
-            .map_or_default(|history| super::remarks::count_ballots_by_level(history, &lines));
+        let ballots_by_level =
+            history.as_ref().map_or_default(|history| count_ballots_by_level(history, &lines));
         let remarks = match (&history, &setup.rules) {
             // The remarks depend on the rule set.
             (Some(history), Some(rules)) => Remarks::of(&RecordFacts {

@@ -74,6 +74,8 @@ impl PublicSupplement {
 }
 
 /// The witnesses of one vote. They are not public, because a canvasser's name points to a building.
+///
+/// `flatten` rules out `deny_unknown_fields`, but an unknown field fails as not canonical.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct Approval {
     pub(crate) index: u64,

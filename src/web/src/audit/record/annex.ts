@@ -9,6 +9,7 @@ import { attempt } from '../faults.ts';
 import { digestText, oneOf, readCanonical, wholeNumber, type DigestText } from '../json.ts';
 import { equals, plus, readWeight, sumOf, writeWeight, ZERO, type Weight } from '../outcome/weight.ts';
 import { said, type Said } from '../said.ts';
+import { hasApprovals, namesApprovers, needsApprovals, NO_APPROVALS, supportsLevel, type Approvals } from './approvals.ts';
 import { counting, type History } from './log.ts';
 import { IDENTIFICATIONS, type Identification } from './rules.ts';
 import { isPlainName } from './text.ts';
@@ -28,6 +29,8 @@ export interface Line {
   readonly serialDigest: DigestText;
   /** Who attested it. Needed for the level `witness` and for help. */
   readonly attestedBy: readonly string[];
+  /** These come from `exact/approvals.jws`, and are never part of the line's text. */
+  readonly approvals: Approvals;
 }
 
 const MINUTE = 60_000;
@@ -49,6 +52,7 @@ function line(reader: Reader): Line {
     time: wholeNumber(fields.time),
     serialDigest: digestText(fields.serial_digest),
     attestedBy: names ?? [],
+    approvals: NO_APPROVALS,
   };
 }
 
@@ -56,13 +60,20 @@ function line(reader: Reader): Line {
 type Witnesses = 'inline' | 'apart';
 
 /** What is wrong with a line by itself. */
-export function lineProblem({ time, level, channel, attestedBy }: Line, witnesses: Witnesses = 'inline'): Said | undefined {
+export function lineProblem({ time, level, channel, attestedBy, approvals }: Line, witnesses: Witnesses = 'inline'): Said | undefined {
   if (minute(time) !== time) return said('时间没有取整到分钟', 'time: not a whole minute');
+  if (channel === 'paper' && (hasApprovals(approvals) || needsApprovals(level))) {
+    return said('纸质选票不能凭登记核验', 'a paper ballot cannot rest on a registration');
+  }
   if (witnesses === 'apart') {
     return attestedBy.length > 0 ? said('这种格式的档案不在这里写见证人', 'attested_by: not allowed in a record of this format') : undefined;
   }
   if ((level === 'witness' || channel === 'assisted') && attestedBy.length === 0) {
     return said('没有写见证人或协助人', 'attested_by: at least one name is required');
+  }
+  if (!supportsLevel(approvals, level)) return said('核对记录与核验方式不符', 'the approvals do not match the ID method');
+  if (!namesApprovers(approvals, attestedBy)) {
+    return said('每次核对都要写明核对人，而且不能是同一个人', 'attested_by: each approval needs a different approver');
   }
   const plain = attestedBy.every((name) => isPlainName(name, MAX_NAME));
   if (attestedBy.length > MAX_ATTESTORS || !plain || new Set(attestedBy).size < attestedBy.length) {

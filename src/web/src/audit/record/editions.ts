@@ -10,9 +10,10 @@ import { bilingual } from '../../i18n/text.ts';
 import { readFacts, readStatement, type Facts } from '../disclosure/facts.ts';
 import { attempt, Finding } from '../faults.ts';
 import { hasSameHeadCounts, readInHeadCounts } from '../head-counts.ts';
-import { digestText, wholeNumber, type DigestText } from '../json.ts';
+import { digestText, type DigestText } from '../json.ts';
 import { nth } from '../said.ts';
 import { lineProblem, readAnnex, type Line } from './annex.ts';
+import { hasApprovals, readEntry } from './approvals.ts';
 import type { Setup, Work } from './audit.ts';
 import { ANNEX, APPROVALS, CERTIFICATE, DOCUMENTS, isExact, MANIFEST, RULINGS } from './files.ts';
 import { inLine } from './lines.ts';
@@ -180,20 +181,17 @@ export function loadRulings(work: Work, { opening }: Setup): void {
 }
 
 function addApprovals(lines: readonly Line[], payload: Json): Line[] {
-  const approvals = new Reader(payload).list((reader) => {
-    const { index, attested_by: names } = reader.fields(['attested_by', 'index']);
-    return { index: wholeNumber(index), names: names.list((name) => name.text()) };
-  });
+  const entries = new Reader(payload).list(readEntry);
 
   let next = 0;
   const attested = lines.map((line) => {
-    const approval = approvals[next];
-    if (approval?.index !== line.index || approval.names.length === 0) return line;
+    const entry = entries[next];
+    if (entry?.index !== line.index || (entry.attestedBy.length === 0 && !hasApprovals(entry.approvals))) return line;
     next += 1;
-    return { ...line, attestedBy: approval.names };
+    return { ...line, ...entry };
   });
 
-  const unused = approvals[next]?.index;
+  const unused = entries[next]?.index;
   if (unused !== undefined) {
     throw new Finding(
       bilingual(

@@ -11,7 +11,7 @@ import { FORMATIONS, MAX_SEATS, type Formation } from '../outcome/formation.ts';
 import type { BlankRule } from '../outcome/turnout.ts';
 
 /** What proves a voter, next to the slip. */
-export const IDENTIFICATIONS = ['sms', 'witness', 'official', 'digits'] as const;
+export const IDENTIFICATIONS = ['sms', 'witness', 'official', 'digits', 'photo', 'two_witnesses'] as const;
 export type Identification = (typeof IDENTIFICATIONS)[number];
 
 /** The values that an audit asks for. */
