@@ -1074,9 +1074,10 @@ paths:
       summary: Confirm an owner's identity in advance.
       description: |-
         Compare the owner's identity document with the roll first. For the next 180 days, the owner can
-        use the same browser to sign in and to vote with their slip. This replaces their previous check.
+        use the same browser to sign in and to vote with their slip. This signs out their other phones.
+        If a colleague confirms the same registration too, the owner needs no slip.
 
-        **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: voting_confirm_owner
@@ -1133,7 +1134,7 @@ paths:
       - voting
       summary: Decline a request because the person is not the owner.
       description: |-
-        **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: voting_decline_owner
@@ -1191,9 +1192,10 @@ paths:
       summary: See which owner is asking to be checked.
       description: |-
         Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
-        only that poll's tellers and canvassers may. The access is recorded in the audit log.
+        that poll's tellers and canvassers may. The chair, members and supervisors may always check an
+        owner who has registered. The access is recorded in the audit log.
 
-        **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: voting_look_up_owner
@@ -1240,6 +1242,42 @@ paths:
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/claim-queue":
+    get:
+      tags:
+      - claims
+      summary: Get the queue of claims, oldest first.
+      description: |-
+        It leaves out the photos of owners whose slips you have handled.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
+      operationId: claims_show_queue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The queue
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimQueue"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -1407,11 +1445,12 @@ paths:
     post:
       tags:
       - claims
-      summary: Confirm a claim and create a new version of the roll.
+      summary: Confirm a claim.
       description: |-
-        Only the preparatory group may do this.
+        If it has a photo, this enrols its phone for 180 days. Compare the photo with the name, the code
+        and the roll's ID characters first. Only the preparatory group may change the roll.
 
-        **Roles:** `chair`, `member`.
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: claims_confirm
@@ -1484,7 +1523,20 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
-          $ref: "#/components/responses/Forbidden"
+          description: |-
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+            - [`chair_prints_slips`](/problems/chair_prints_slips): The chair prints the slips, so owners whom the chair approves could not vote. Ask a member or a supervisor
+            - [`reviewer_barred`](/problems/reviewer_barred): You have a conflict of interest in this poll, so you cannot approve owners. Ask a colleague
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
@@ -1492,6 +1544,7 @@ paths:
             - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
             - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several units, correct them all without the ID number, and then add it back to each
             - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number. Set `certificate`, or have the claimant upload the document with `POST …/public/claims/{number}/files`.
+            - [`photo_missing`](/problems/photo_missing): This registration has no photo. Wait for the owner to send one, or check them in person or by video. The owner sends one with `PUT …/public/claims/{number}/photo`. For a live check, use `POST …/check-requests/confirm`.
           headers:
             Yepiao-Request:
               schema:
@@ -1665,9 +1718,10 @@ paths:
       - claims
       summary: Reject a claim with a reason.
       description: |-
-        Only the preparatory group may do this.
+        If it enrols a phone, its owner can retake the photo, and a colleague can still approve it.
+        Supervisors may reject only such claims.
 
-        **Roles:** `chair`, `member`.
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: claims_reject
@@ -2069,7 +2123,7 @@ paths:
     get:
       tags:
       - voting
-      summary: List the community's in-person checks.
+      summary: List the community's identity checks.
       description: |-
         Only the chair, members and supervisors may do this.
 
@@ -2185,7 +2239,7 @@ paths:
     post:
       tags:
       - voting
-      summary: Revoke an in-person check, or all checks by one witness.
+      summary: Revoke an identity check, or all checks by one witness.
       description: |-
         Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
         that have been cast stay counted unless you void them.
@@ -26524,7 +26578,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret, a pass for its phone, or its owner's pass
+        description: The claim's key or secret, a pass for its phone, or its owner's pass
         required: true
         schema:
           type: string
@@ -26548,8 +26602,10 @@ paths:
     delete:
       tags:
       - claims
-      summary: Withdraw an undecided claim.
-      description: Its personal data are erased immediately.
+      summary: Withdraw a claim.
+      description: |-
+        Its personal data are erased immediately. One that enrols a phone can also be withdrawn after
+        its approval, but it is kept as evidence if it has opened a ballot or changed the roll.
       operationId: claims_withdraw
       parameters:
       - name: number
@@ -26560,7 +26616,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret, or a pass for its phone
+        description: The claim's key if it has one, or else its secret or a pass for its phone
         required: true
         schema:
           type: string
@@ -26595,7 +26651,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret, a pass for its phone, or its owner's pass
+        description: The claim's key or secret, a pass for its phone, or its owner's pass
         required: true
         schema:
           type: string
@@ -26635,6 +26691,17 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+        "403":
+          description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from `POST …/public/claims/{number}/move`."
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
@@ -26653,6 +26720,17 @@ paths:
             - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
             - [`claim_files_full`](/problems/claim_files_full): We received your registration, but could not save this file because too many files are waiting for review. Please take your documents to a staff member
             - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from `POST …/public/claims/{number}/move`."
           headers:
             Yepiao-Request:
               schema:
@@ -26742,7 +26820,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret, or a pass for its phone
+        description: The claim's key if it has one, or else its secret or a pass for its phone
         required: true
         schema:
           type: string
@@ -26753,6 +26831,217 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "404":
           $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - secret: []
+  "/api/v1/public/claims/{number}/leave":
+    post:
+      tags:
+      - claims
+      summary: Remove a registration from this browser.
+      description: The registration stays valid, and its owner can move it to another phone.
+      operationId: claims_forget_registration
+      parameters:
+      - name: number
+        in: path
+        description: The claim's number.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The registration's key
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: The cookie is removed
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - secret: []
+  "/api/v1/public/claims/{number}/move":
+    post:
+      tags:
+      - claims
+      summary: Move a registration to this phone.
+      description: |-
+        This takes the receipt's secret and the handwritten code, and five wrong codes lock it. The old
+        phone is signed out. To vote without a slip, the new one needs two live approvals of its own.
+      operationId: claims_move_registration
+      parameters:
+      - name: number
+        in: path
+        description: The claim's number.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The secret on the receipt
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/HandwrittenCode"
+        required: true
+      responses:
+        "200":
+          description: The new key
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HeldRegistration"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - secret: []
+  "/api/v1/public/claims/{number}/photo":
+    put:
+      tags:
+      - claims
+      summary: Send or retake a registration's photo.
+      description: |-
+        The body is a JPEG, PNG or WebP of at most 10 MiB. It shows the ID card, with the signed note
+        over the portrait. This puts the registration in the queue, also after a rejection.
+      operationId: claims_send_photo
+      parameters:
+      - name: number
+        in: path
+        description: The claim's number.
+        required: true
+        schema:
+          type: string
+      - name: consent
+        in: query
+        description: |-
+          Must be true. An ID photo is sensitive personal information, so the owner has to agree to
+          its use separately (PIPL 29).
+        required: true
+        schema:
+          type: boolean
+      - name: Yepiao-Secret
+        in: header
+        description: The registration's key
+        required: true
+        schema:
+          type: string
+      requestBody:
+        description: The photo
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          description: The stored photo
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/KeptFile"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - secret: []
+  "/api/v1/public/claims/{number}/way":
+    put:
+      tags:
+      - claims
+      summary: Choose another way to be checked.
+      description: |-
+        Use `no_slip` if the owner cannot get her slip. This reopens a rejected registration, and erases
+        its photo.
+      operationId: claims_change_way
+      parameters:
+      - name: number
+        in: path
+        description: The claim's number.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The registration's key
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewWay"
+        required: true
+      responses:
+        "200":
+          description: The claim's state
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimState"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -27330,7 +27619,7 @@ paths:
     get:
       tags:
       - voting
-      summary: Find out who can check an owner in person.
+      summary: Find out how owners can register, and who can check them.
       operationId: voting_show_check_offer
       parameters:
       - name: community
@@ -27360,8 +27649,8 @@ paths:
       - claims
       summary: Register as an owner.
       description: |-
-        Owners use this if they are missing from the roll, are listed incorrectly, or have a new phone
-        number. The reply does not reveal who is on the roll. If you send an owner's pass in the
+        Owners use this to vote by phone, or if they are missing from the roll, are listed incorrectly or
+        have a new phone number. The reply does not reveal who is on the roll. If you send an owner's pass in the
         `Yepiao-Secret` header, the claim appears on that owner's My Home page.
       operationId: claims_submit
       parameters:
@@ -27422,7 +27711,9 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`claims_full`](/problems/claims_full): Too many registrations are waiting for review. Please contact a staff member"
+          description: |-
+            - [`claims_full`](/problems/claims_full): Too many registrations are waiting for review. Please contact a staff member
+            - [`photos_not_offered`](/problems/photos_not_offered): You cannot register with a photo now. Ask staff to check you in person or by video, or vote on paper
           headers:
             Yepiao-Request:
               schema:
@@ -28776,7 +29067,7 @@ paths:
     post:
       tags:
       - voting
-      summary: Ask to be checked in person, as an owner.
+      summary: Ask for a live check, as an owner.
       description: |-
         The request is valid for ten minutes. The response does not reveal whether the flat or the name
         is on the roll.
@@ -29223,6 +29514,45 @@ paths:
       responses:
         "204":
           description: The roll has no mobile number of this owner
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - secret: []
+  "/api/v1/public/communities/{community}/owner/registered-pass":
+    post:
+      tags:
+      - claims
+      summary: Sign in to My Home with an approved registration.
+      description: |-
+        This sets the cookie `yepiao_owner`. A photo is enough only once the phone has opened a ballot
+        with the flat's slip.
+      operationId: claims_create_registered_pass
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The registration's key
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The pass
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegisteredPass"
         "401":
           $ref: "#/components/responses/Unauthorized"
         "404":
@@ -29846,6 +30176,35 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - secret: []
+  "/api/v1/public/communities/{community}/registrations":
+    get:
+      tags:
+      - claims
+      summary: List the registrations that this browser holds.
+      description: They come from the `yepiao_registrations` cookies. Without any, the list is empty.
+      operationId: claims_list_registrations
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The registrations
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HeldRegistrations"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - {}
   "/api/v1/public/communities/{community}/terms/current":
     get:
       tags:
@@ -30719,6 +31078,54 @@ paths:
       - {}
       - session: []
       - secret: []
+  "/api/v1/public/polls/{poll}/ballot-links":
+    post:
+      tags:
+      - voting
+      summary: Get your ballot link without a slip.
+      description: |-
+        Two staff members must each have approved the registration in person, by video or by phone.
+        Voting must be open. Open the link as usual, and send the key to `cast-sessions/check`. Each call
+        replaces the links from the one before.
+
+        **Authentication:** `key` in the request body.
+      operationId: voting_deliver_links
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LinkRequest"
+        required: true
+      responses:
+        "200":
+          description: The links
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeliveredLinks"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - {}
   "/api/v1/public/polls/{poll}/ballots":
     post:
       tags:
@@ -31138,10 +31545,10 @@ paths:
     post:
       tags:
       - voting
-      summary: Confirm the voter's identity with an in-person check made in advance.
+      summary: Confirm the voter's identity with an approved registration or an earlier check.
       description: |-
-        Returns a voting token with the level `witness`. Owner tokens from an SMS sign-in are never
-        accepted.
+        Returns a voting token with the level `witness`, `photo` or `two_witnesses`. Owner tokens from
+        an SMS sign-in are never accepted.
 
         **Authentication:** `session` in the request body.
       operationId: voting_use_check
@@ -33399,6 +33806,34 @@ paths:
       - {}
       - session: []
       - secret: []
+  "/api/v1/public/polls/{poll}/registrations":
+    get:
+      tags:
+      - public
+      summary: Count the registrations that were approved, rejected or left waiting.
+      operationId: public_count_registrations
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The counts
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegistrationCounts"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - {}
   "/api/v1/public/polls/{poll}/result":
     get:
       tags:
@@ -33901,6 +34336,9 @@ paths:
       tags:
       - public
       summary: Get a public poll's rules with their sources.
+      description: |-
+        A poll that hires, renews or dismisses the property company accepts no photos, so its
+        `identity_level` omits `photo` here, even if `rules.toml` lists it.
       operationId: public_public_rules
       parameters:
       - name: poll
@@ -36416,11 +36854,12 @@ components:
       additionalProperties: false
     AdvanceCheck:
       type: object
-      description: A witness's confirmation that they saw an owner with their identity document.
+      description: One staff member's approval of an owner's identity.
       required:
       - id
       - state
       - witness
+      - method
       - checked_at
       - expires_at
       properties:
@@ -36441,6 +36880,8 @@ components:
           $ref: "#/components/schemas/DateTime"
         id:
           type: string
+        method:
+          $ref: "#/components/schemas/ApprovalMethod"
         state:
           $ref: "#/components/schemas/AdvanceCheckState"
         witness:
@@ -36592,6 +37033,13 @@ components:
           items:
             type: integer
             format: int64
+    ApprovalMethod:
+      type: string
+      enum:
+      - in_person
+      - video
+      - call
+      - photo
     ApprovalReached:
       type: object
       description: Whether a majority was reached.
@@ -37690,6 +38138,11 @@ components:
       - revote
       - paper_requested
       properties:
+        approved_at:
+          $ref: "#/components/schemas/DateTime"
+          description: |-
+            When staff last approved a phone for one of this flat's owners. Show it, so that an owner who
+            did not register can object.
         ballot_notes:
           type: array
           items:
@@ -37855,22 +38308,37 @@ components:
       - assisted
     CheckOffer:
       type: object
-      description: Where owners can be checked in person.
+      description: How owners can register and be checked.
       required:
       - is_available
       - opens_ballot
       - witnesses
+      - takes_photos
+      - gives_links
+      - needs_proof
       properties:
         contact:
           $ref: "#/components/schemas/PollContact"
+        gives_links:
+          type: boolean
+          description: Whether two live approvals replace the slip in the current poll.
         is_available:
           type: boolean
           description: |-
             False if the community has no roll, or has neither a running poll nor anybody who can check
             owners.
+        needs_proof:
+          type: boolean
+          description: Whether the roll has so few names that everybody should add proof of ownership.
         opens_ballot:
           type: boolean
           description: Whether a check lets the owner vote in the current poll, as well as sign in.
+        poll:
+          type: string
+          description: The id of the running poll that is closest to voting.
+        takes_photos:
+          type: boolean
+          description: Whether owners can register with a photo now. Photos close 24 hours before voting ends.
         witnesses:
           type: array
           items:
@@ -37936,6 +38404,13 @@ components:
       required:
       - serial
       properties:
+        method:
+          oneOf:
+          - $ref: "#/components/schemas/LiveMethod"
+            description: |-
+              How you checked the owner. The default is `in_person`. For `call`, you must have dialled the
+              claim's `number_to_call` yourself.
+          - type: "null"
         serial:
           type: string
           description: The twelve digits on the owner's screen.
@@ -37959,9 +38434,7 @@ components:
           description: The poll's id.
     CheckedPasses:
       type: object
-      description: |-
-        A voting session, with the tokens of the owners whose identity was checked in person on this
-        phone.
+      description: A voting session, with the proofs that staff have approved this phone.
       required:
       - session
       - passes
@@ -37970,7 +38443,7 @@ components:
           type: array
           items:
             type: string
-          description: Secrets from `GET …/owner/resume`.
+          description: The keys of registrations, or secrets from `GET …/owner/resume`. At most eight are read.
           maxItems: 4
         session:
           type: string
@@ -38149,6 +38622,17 @@ components:
       - number
       - secret
       properties:
+        code:
+          type: string
+          description: |-
+            Present if you sent `way`. For her photo, the owner writes 业主投票 and these six digits on a
+            note, signs it and lays it over the portrait on her ID card.
+          example: "482915"
+        key:
+          type: string
+          description: |-
+            Present if you sent `way`. Only this key can change the registration or open a ballot, and
+            `secret` only shows its status. Browsers also get it as a cookie.
         number:
           type: string
           description: |-
@@ -38158,6 +38642,31 @@ components:
         secret:
           type: string
           description: The secret that gives access to the claim. Send it in the `Yepiao-Secret` header.
+    ClaimQueue:
+      type: object
+      description: The claims that need staff.
+      required:
+      - in_review
+      - live_checks
+      - rejected
+      - enrolled_count
+      properties:
+        enrolled_count:
+          type: integer
+          minimum: 0
+        for_colleagues:
+          $ref: "#/components/schemas/PhotosForColleagues"
+        in_review:
+          $ref: "#/components/schemas/QueuePart"
+          description: |-
+            These have a photo or documents to review. A photo returns here if its approver has since
+            handled the owner's slip or become a candidate.
+        live_checks:
+          $ref: "#/components/schemas/QueuePart"
+          description: These owners are waiting for a check in person, by video or by phone.
+        rejected:
+          $ref: "#/components/schemas/QueuePart"
+          description: A colleague can still approve these.
     ClaimRejectionReason:
       type: string
       enum:
@@ -38189,10 +38698,14 @@ components:
           type: string
           format: date
           description: The deadline for staff to answer. Present only for a pending phone number change.
+        enrolment:
+          $ref: "#/components/schemas/EnrolmentState"
+          description: Present if the claim enrols a phone.
         files:
           type: array
           items:
             $ref: "#/components/schemas/KeptFile"
+          description: The documents. For a claim that enrols a phone, only its key lists them.
         is_phone_change:
           type: boolean
           description: Whether the claim only requests a phone number change.
@@ -38765,12 +39278,11 @@ components:
     Confirmation:
       type: object
       description: A request to confirm a claim. It also says how the roll changes.
-      required:
-      - becomes
-      - answer
       properties:
         answer:
-          type: string
+          type:
+          - string
+          - "null"
           description: The answer for the claimant.
           maxLength: 500
           minLength: 1
@@ -38780,15 +39292,18 @@ components:
           - "null"
           description: |-
             The version of the roll on which the decision is based: the `base` that was shown with the
-            claim. Omit it if there is no roll yet. `new_unit` then starts one, which needs
+            claim. You need it only with `becomes`. Omit it if there is no roll yet. `new_unit` then starts one, which needs
             `PUT …/roll/official-totals` before any vote.
           maxLength: 40
         becomes:
-          type: string
+          type:
+          - string
+          - "null"
           description: |-
             How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
             `replaces` replaces one or all right holders, and `new_unit` adds a unit. `identifies`
-            names an owner who was unknown, which requires an uploaded file or `certificate`.
+            names an owner who was unknown, which requires an uploaded file or `certificate`. Omit it to
+            approve the photo of an owner who is already listed.
           example: joins
         certificate:
           type:
@@ -39196,6 +39711,27 @@ components:
           description: The decision's id, which is needed to undo it.
         reason:
           type: string
+    DeliveredLink:
+      type: object
+      description: A ballot link. It works like the one on a slip, but only together with the registration's key.
+      required:
+      - unit
+      - link
+      properties:
+        link:
+          type: string
+        unit:
+          $ref: "#/components/schemas/Address"
+    DeliveredLinks:
+      type: object
+      description: An owner has several links if she shares some of her flats with other people.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeliveredLink"
     DeliveriesByStair:
       type: object
       description: Slip counts for all stairwells that the caller may see.
@@ -39775,6 +40311,78 @@ components:
           $ref: "#/components/schemas/SignInEnd"
         unit:
           $ref: "#/components/schemas/Address"
+    EnrolmentDetails:
+      type: object
+      description: What a reviewer needs to enrol a phone.
+      required:
+      - way
+      - stage
+      - is_photo_enough
+      - is_repeat
+      - live_approvals
+      - checks
+      properties:
+        checks:
+          type: array
+          items:
+            $ref: "#/components/schemas/AdvanceCheck"
+          description: Its approvals, newest first.
+        code:
+          type: string
+          description: The six digits that the note must show.
+        earlier_photo:
+          $ref: "#/components/schemas/KeptFile"
+          description: The photo with which that phone was enrolled.
+        is_photo_enough:
+          type: boolean
+          description: |-
+            Whether approving the photo lets the owner vote. It does not if she has no slip, or if a
+            running poll accepts no photos.
+        is_repeat:
+          type: boolean
+          description: Whether another phone is enrolled for this owner.
+        live_approvals:
+          type: integer
+          minimum: 0
+        number_to_call:
+          type: string
+          description: The only number on which a call counts as a live check. If it is missing, use video.
+        photo:
+          $ref: "#/components/schemas/KeptFile"
+          description: The ID card with the note. Download it like the claim's files.
+        photo_hidden:
+          $ref: "#/components/schemas/Words"
+          description: Why you may not see the photo. `photo` and `code` are then missing.
+        stage:
+          $ref: "#/components/schemas/RegistrationStage"
+        way:
+          $ref: "#/components/schemas/RegistrationWay"
+    EnrolmentState:
+      type: object
+      description: How far the enrolment of a phone has come.
+      required:
+      - community
+      - way
+      - stage
+      - has_photo
+      - live_approvals
+      properties:
+        community:
+          type: string
+          description: The id of the community.
+        has_photo:
+          type: boolean
+        live_approvals:
+          type: integer
+          description: How many people have approved this phone live. With two, it needs no slip.
+          minimum: 0
+        own:
+          $ref: "#/components/schemas/OwnEnrolment"
+          description: Present only if you send the key.
+        stage:
+          $ref: "#/components/schemas/RegistrationStage"
+        way:
+          $ref: "#/components/schemas/RegistrationWay"
     EnteredListLine:
       type: object
       description: The result of recording an owner's response to a list.
@@ -40841,6 +41449,18 @@ components:
           type: integer
           description: The number of trustees who were needed for the count.
           minimum: 0
+    HandwrittenCode:
+      type: object
+      description: The proof that the caller made the registration.
+      required:
+      - code
+      properties:
+        code:
+          type: string
+          description: The six digits on the note in the photo.
+          example: "482915"
+          maxLength: 20
+      additionalProperties: false
     Health:
       type: object
       description: The service's state.
@@ -40879,6 +41499,27 @@ components:
           description: |-
             Whether this voter has another valid ballot, online or on paper. If not, the voter has to
             vote again.
+    HeldRegistration:
+      type: object
+      description: A registration that this phone holds.
+      required:
+      - key
+      - claim
+      properties:
+        claim:
+          $ref: "#/components/schemas/ClaimState"
+        key:
+          type: string
+    HeldRegistrations:
+      type: object
+      description: The registrations in a browser's cookies (at most four), newest first.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldRegistration"
     HeldReply:
       type: object
       description: A reply from the property company that staff have not approved yet.
@@ -41067,6 +41708,18 @@ components:
           description: |-
             The time from which the notice has been on display at all required locations. Omitted if it
             is missing from any of them.
+    IdMethodCount:
+      type: object
+      description: The number of counted online ballots that rest on one ID method.
+      required:
+      - level
+      - ballots
+      properties:
+        ballots:
+          type: integer
+          minimum: 0
+        level:
+          $ref: "#/components/schemas/Identification"
     Identification:
       type: string
       enum:
@@ -41074,6 +41727,8 @@ components:
       - witness
       - official
       - digits
+      - photo
+      - two_witnesses
     IdentityKind:
       type: string
       enum:
@@ -42071,6 +42726,17 @@ components:
         state:
           $ref: "#/components/schemas/LinkState"
           description: The state of the link. The link can be used only if this is `good`.
+    LinkRequest:
+      type: object
+      description: Identifies an enrolled phone.
+      required:
+      - key
+      properties:
+        key:
+          type: string
+          description: The registration's key.
+          maxLength: 300
+      additionalProperties: false
     LinkStage:
       type: string
       enum:
@@ -42871,6 +43537,12 @@ components:
         verdict:
           $ref: "#/components/schemas/MatterVerdict"
           description: The result. Present only for a recorded vote that is closed.
+    LiveMethod:
+      type: string
+      enum:
+      - in_person
+      - video
+      - call
     LogHead:
       type: object
       description: The size and root hash of a log.
@@ -42941,6 +43613,9 @@ components:
         claimant:
           $ref: "#/components/schemas/Claimant"
           description: The claimant's personal data. Missing after the data has been erased.
+        enrolment:
+          $ref: "#/components/schemas/EnrolmentDetails"
+          description: Present if the claim enrols a phone.
         files:
           type: array
           items:
@@ -44237,33 +44912,42 @@ components:
       additionalProperties: false
     NewCheckRequest:
       type: object
-      description: The flat and name of an owner who wants to be checked.
-      required:
-      - unit
-      - name
+      description: The owner who wants to be checked. Send either `key`, or `unit` and `name`.
       properties:
+        key:
+          type:
+          - string
+          - "null"
+          description: The key of the registration that the check is to approve.
+          maxLength: 300
         name:
-          type: string
+          type:
+          - string
+          - "null"
           description: The name as written on the roll.
           example: 王小明
           maxLength: 60
           minLength: 1
         unit:
-          $ref: "#/components/schemas/Unit"
+          oneOf:
+          - $ref: "#/components/schemas/Unit"
+          - type: "null"
       additionalProperties: false
     NewClaim:
       type: object
-      description: A claim by somebody who is missing from the roll or wrongly listed.
+      description: An owner's registration.
       required:
       - unit
       - name
-      - basis
       properties:
         basis:
-          type: string
+          type:
+          - string
+          - "null"
           description: |-
             The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决,
-            `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记.
+            `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记. The default is
+            `certificate`.
           example: certificate
         is_phone_change:
           type:
@@ -44300,6 +44984,14 @@ components:
           description: The pass from `…/claims/pass`. If it is valid for `phone`, staff see the number as verified.
         unit:
           $ref: "#/components/schemas/Unit"
+        way:
+          oneOf:
+          - $ref: "#/components/schemas/RegistrationWay"
+            description: |-
+              Send this to enrol the phone for voting. With `photo`, the owner sends a photo of her ID card
+              next. With `live`, staff check her in person or by video. With `no_slip`, two of them do, and
+              she then needs no slip. Without it, the claim only corrects the roll.
+          - type: "null"
       additionalProperties: false
     NewColumns:
       type: object
@@ -46158,6 +46850,15 @@ components:
       description: |-
         The party that generates the poll's credentials. Technically, it could vote in place of any
         owner who does not vote.
+    NewWay:
+      type: object
+      description: How the owner wants to be checked from now on.
+      required:
+      - way
+      properties:
+        way:
+          $ref: "#/components/schemas/RegistrationWay"
+      additionalProperties: false
     NewWebhook:
       type: object
       description: A request to create a webhook.
@@ -47529,6 +48230,30 @@ components:
           description: The new phone number to verify. Omit it to send the code to the account's current number.
           maxLength: 40
       additionalProperties: false
+    OwnEnrolment:
+      type: object
+      description: What only the enrolled phone may see.
+      required:
+      - name
+      - opens_home
+      - checks
+      properties:
+        checks:
+          type: array
+          items:
+            $ref: "#/components/schemas/AdvanceCheck"
+          description: Its approvals, newest first.
+        code:
+          type: string
+          description: |-
+            The six digits for the handwritten note. They can move the registration, so they are missing
+            once it is confirmed.
+        name:
+          type: string
+          description: The name as it was entered. Empty once erased.
+        opens_home:
+          type: boolean
+          description: Whether `POST …/owner/registered-pass` would sign this phone in to My Home.
     OwnHandOver:
       type: object
       required:
@@ -48400,6 +49125,9 @@ components:
       - unit
       - name
       properties:
+        claim:
+          type: string
+          description: The id of the registration that these digits belong to. Missing for a sign-in to My Home.
         name:
           type: string
         owner_note:
@@ -49565,6 +50293,18 @@ components:
       - never
       - unsigned
       - always
+    PhotosForColleagues:
+      type: object
+      description: The photos that are waiting, but that the caller may not review.
+      required:
+      - count
+      - reason
+      properties:
+        count:
+          type: integer
+          minimum: 0
+        reason:
+          $ref: "#/components/schemas/Words"
     Place:
       type: object
       description: A province, a city or the whole country, with what its law allows.
@@ -50043,6 +50783,13 @@ components:
           description: |-
             The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
             poll valid. Present if the disclosure's `level` is `warning`.
+        id_methods:
+          type: array
+          items:
+            $ref: "#/components/schemas/IdMethodCount"
+          description: |-
+            How the voters of the counted online ballots were identified. Unused methods are left out.
+            Absent if version 0.7.0 or earlier added up the ballots.
         items:
           type: array
           items:
@@ -51192,6 +51939,49 @@ components:
             $ref: "#/components/schemas/Address"
             description: The unit's address. Unknown parts are empty.
       description: A row that is shown with a question.
+    QueueEntry:
+      type: object
+      description: A claim in the queue, without personal data.
+      required:
+      - claim
+      - waits_since
+      - due_at
+      - is_listed
+      - is_repeat
+      - live_approvals
+      properties:
+        claim:
+          $ref: "#/components/schemas/Claim"
+        due_at:
+          $ref: "#/components/schemas/DateTime"
+        is_listed:
+          type: boolean
+          description: Whether the roll has the claimant's name for this flat.
+        is_repeat:
+          type: boolean
+          description: Whether another phone is enrolled for this flat.
+        live_approvals:
+          type: integer
+          minimum: 0
+        waits_since:
+          $ref: "#/components/schemas/DateTime"
+        way:
+          $ref: "#/components/schemas/RegistrationWay"
+          description: Missing if the claim enrols no phone.
+    QueuePart:
+      type: object
+      description: The oldest 200 claims of one kind.
+      required:
+      - items
+      - count
+      properties:
+        count:
+          type: integer
+          minimum: 0
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/QueueEntry"
     RaisedIssue:
       type: object
       description: The number and secret of an issue that was just raised.
@@ -51267,6 +52057,57 @@ components:
         expires_at:
           $ref: "#/components/schemas/DateTime"
           description: When the reference in the URL expires.
+    RegisteredPass:
+      type: object
+      description: A registered owner's sign-in.
+      required:
+      - owner
+      - pass
+      properties:
+        owner:
+          type: string
+          description: The owner's `id` in `GET …/owner/resume`.
+        pass:
+          type: string
+          description: A pass like the ones from `GET …/owner/resume`. It never counts as fresh.
+    RegistrationCounts:
+      type: object
+      description: |-
+        The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
+        has two approvals. A registration that is later withdrawn or retaken drops out.
+      required:
+      - approved
+      - waiting
+      - rejected
+      properties:
+        approved:
+          type: integer
+          format: int64
+        rejected:
+          type: integer
+          format: int64
+        waiting:
+          type: integer
+          format: int64
+    RegistrationStage:
+      type: string
+      description: |-
+        What a registration is waiting for. `ended` means that it was withdrawn, or that its approvals
+        have expired or were replaced or revoked. `moved` is shown only to the phone that it has left.
+      enum:
+      - needs_photo
+      - in_review
+      - needs_live_check
+      - rejected
+      - enrolled
+      - ended
+      - moved
+    RegistrationWay:
+      type: string
+      enum:
+      - photo
+      - live
+      - no_slip
     RejectedEnvelope:
       type: object
       description: An envelope that was recorded as void.
@@ -51307,10 +52148,11 @@ components:
       description: A request to reject a claim.
       required:
       - reason
-      - answer
       properties:
         answer:
-          type: string
+          type:
+          - string
+          - "null"
           description: The answer for the claimant.
           maxLength: 500
           minLength: 1

@@ -9,6 +9,7 @@ ALTER TABLE claims ADD COLUMN wrong_codes BIGINT NOT NULL DEFAULT 0;
 ALTER TABLE claims ADD COLUMN photo_erase_at BIGINT;
 
 CREATE INDEX claims_by_photo_erasure ON claims (community_id, photo_erase_at);
+CREATE INDEX claims_by_way ON claims (community_id, way);
 CREATE INDEX claims_by_age ON claims (state, created_at);
 
 ALTER TABLE check_requests ADD COLUMN claim_id TEXT;
@@ -30,7 +31,15 @@ CREATE TABLE opened_ballots (
     -- The voter's number.
     number BIGINT NOT NULL,
     link TEXT NOT NULL CHECK (link IN ('slip', 'service')),
+    slip_id TEXT NOT NULL,
+    -- A keyed digest of the serial in a link from the service, which differs from the slip's.
+    serial_digest TEXT,
+    -- The registration's count of moves when it last opened this ballot.
+    moves BIGINT NOT NULL,
     PRIMARY KEY (claim_id, poll_id, number, link)
 );
 
-CREATE INDEX opened_ballots_by_poll ON opened_ballots (poll_id);
+CREATE INDEX opened_ballots_by_poll ON opened_ballots (poll_id, serial_digest);
+
+-- JSON with the number of tallied ballots for each ID method. Earlier tallies have none.
+ALTER TABLE counts ADD COLUMN id_methods TEXT;

@@ -117,6 +117,9 @@ impl Chinese for LineProblem {
             Self::Order(index) => format!("序号 {index} 没有大于前一行"),
             Self::Minute => "时间没有取整到分钟".to_owned(),
             Self::NotAttested => "没有写见证人或协助人".to_owned(),
+            Self::NotApproved => "核对人和核对方式与确认身份的方式不符".to_owned(),
+            Self::Approvers => "每次核对都要有不同的核对人".to_owned(),
+            Self::ApprovedPaper => "纸质选票不能以登记为依据".to_owned(),
             Self::NotPublic => "这种格式的档案里，这里不能写见证人".to_owned(),
             Self::Attestors => {
                 format!("见证人应是 1 到 {MAX_ATTESTORS} 个不同的名字，每个不超过 {MAX_NAME} 字")

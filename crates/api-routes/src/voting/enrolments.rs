@@ -28,7 +28,7 @@ struct LinkRequest {
     key: Zeroizing<String>,
 }
 
-/// A ballot link, which is the same as the one on the flat's slip.
+/// A ballot link. It works like the one on a slip, but only together with the registration's key.
 #[derive(Serialize, ToSchema)]
 struct DeliveredLink {
     unit: Address,
@@ -42,7 +42,8 @@ struct DeliveredLinks {
     items: Vec<DeliveredLink>,
 }
 
-/// The registrations of the last 180 days. Once voting has ended, they are counted as of its end.
+/// The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
+/// has two approvals. A registration that is later withdrawn or retaken drops out.
 #[derive(Serialize, ToSchema)]
 struct RegistrationCounts {
     approved: i64,
@@ -53,7 +54,8 @@ struct RegistrationCounts {
 /// Get your ballot link without a slip.
 ///
 /// Two staff members must each have approved the registration in person, by video or by phone.
-/// Voting must be open. Open the link as usual, and send the key to `cast-sessions/check`.
+/// Voting must be open. Open the link as usual, and send the key to `cast-sessions/check`. Each call
+/// replaces the links from the one before.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/ballot-links",
@@ -99,6 +101,7 @@ fn count_registrations(call: Call, path: PathParams<PublicPollPath>) -> PendingA
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
         let queue::PublicCounts { approved, waiting, rejected } =
             queue::count_for_poll(ctx, &poll)?;
-        reply::json(200, &RegistrationCounts { approved, waiting, rejected })
+        let counts = RegistrationCounts { approved, waiting, rejected };
+        Ok(reply::with_one_minute_cache(reply::json(200, &counts)?))
     })
 }

@@ -39,9 +39,11 @@ const READABLE_ROUTES: [&str; 23] = [
 ];
 
 /// The poll routes that accept POST requests from other origins.
-const CASTING_ROUTES: [&str; 7] = [
+const CASTING_ROUTES: [&str; 9] = [
+    "ballot-links",
     "ballots",
     "cast-sessions",
+    "cast-sessions/check",
     "cast-sessions/code",
     "cast-sessions/confirm",
     "cast-sessions/official",

@@ -64,7 +64,7 @@ pub(crate) fn accepts_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool>
 ///
 /// The property company can reach the letterboxes, has copies of ID cards and usually supplied the
 /// roll's numbers. So photos and calls never count in a poll that hires or dismisses it.
-pub(crate) fn accepts_method(poll: &Poll, method: Method) -> bool {
+pub fn accepts_method(poll: &Poll, method: Method) -> bool {
     let allows = |level| poll.rules.rules().identity_level.value.contains(&level);
     match method {
         Method::InPerson => true,

@@ -1482,6 +1482,9 @@ diesel::table! {
         poll_id -> Text,
         number -> BigInt,
         link -> Text,
+        slip_id -> Text,
+        serial_digest -> Nullable<Text>,
+        moves -> BigInt,
     }
 }
 
@@ -1736,6 +1739,7 @@ diesel::table! {
         tallied_at -> Nullable<BigInt>,
         signed_at -> Nullable<BigInt>,
         complete_at -> Nullable<BigInt>,
+        id_methods -> Nullable<Text>,
     }
 }
 

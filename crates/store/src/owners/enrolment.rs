@@ -1,11 +1,14 @@
 //! The part of a claim that enrols the owner's phone, and the ballots that it has opened.
 
+use std::collections::{HashMap, HashSet};
+
 use yepiao_election::channels::approval::Link;
 
 use crate::base::prelude::*;
 use crate::base::schema::{enrolments, opened_ballots};
-use crate::ids::{ClaimId, CommunityId, PollId};
+use crate::ids::{AccountId, ClaimId, CommunityId, PollId, SlipId};
 use crate::owners::claim::ClaimStatus;
+use crate::owners::identity_check;
 use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
@@ -70,6 +73,52 @@ pub fn count_waiting(conn: &mut Connection, community: &CommunityId, at: Timesta
     Ok(rows.count().get_result(conn)?)
 }
 
+/// An owner without a slip who has fewer than two live approvals.
+pub struct AbsentOwner {
+    /// Whether [`count_waiting`] counts her too.
+    pub is_in_review: bool,
+    pub created_at: Timestamp,
+    pub is_confirmed: bool,
+}
+
+/// Lists the owners who registered in a period, and were still waiting for a call at its end.
+pub fn list_absent_owners(
+    conn: &mut Connection,
+    community: &CommunityId,
+    from: Timestamp,
+    until: Timestamp,
+) -> Result<Vec<AbsentOwner>> {
+    let rows = enrolments::table
+        .filter(enrolments::community_id.eq(community))
+        .filter(enrolments::way.eq(Way::NoSlip))
+        .filter(enrolments::state.eq_any([ClaimStatus::Open, ClaimStatus::Confirmed]))
+        .filter(enrolments::created_at.gt(from))
+        .filter(enrolments::created_at.le(until));
+    let columns = (Enrolment::as_select(), enrolments::created_at, enrolments::decided_at);
+    let rows: Vec<(Enrolment, Timestamp, Option<Timestamp>)> = rows.select(columns).load(conn)?;
+
+    let ids: Vec<&ClaimId> = rows.iter().map(|(row, ..)| &row.id).collect();
+    let mut approvers: HashMap<ClaimId, HashSet<AccountId>> = HashMap::new();
+    for check in identity_check::list_by_claims(conn, &ids)? {
+        if let Some(claim) = check.claim_id
+            && check.method.is_live()
+            && check.moves == 0
+            && check.checked_at <= until
+        {
+            approvers.entry(claim).or_default().insert(check.witness_id);
+        }
+    }
+
+    let waiting =
+        rows.into_iter().filter(|(row, ..)| approvers.get(&row.id).map_or(0, HashSet::len) < 2);
+    let to_owner = |(row, created_at, decided_at): (Enrolment, _, Option<Timestamp>)| {
+        let is_confirmed = decided_at.is_some_and(|at| at <= until);
+        let is_in_review = !is_confirmed && row.sent_at.is_some_and(|at| at <= until);
+        AbsentOwner { is_in_review, created_at, is_confirmed }
+    };
+    Ok(waiting.map(to_owner).collect())
+}
+
 /// Counts the registrations that reached this state in a period, and are still in it.
 pub fn count_decided(
     conn: &mut Connection,
@@ -130,23 +179,38 @@ pub fn list_old_photos(
 }
 
 /// A ballot that a registration has opened.
-#[derive(PartialEq, Eq, Queryable, Selectable, Insertable)]
-#[diesel(table_name = opened_ballots)]
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = opened_ballots, treat_none_as_default_value = false)]
 pub struct OpenedBallot {
     pub claim_id: ClaimId,
     pub poll_id: PollId,
     /// The voter's number.
     pub number: i64,
     pub link: Link,
+    pub slip_id: SlipId,
+    /// A keyed digest of the serial in a link from the service.
+    pub serial_digest: Option<String>,
+    /// The registration's count of moves.
+    pub moves: i64,
 }
 
-/// Records a ballot. Returns false if it was opened in the same way before.
-pub fn add_opened_ballot(conn: &mut Connection, ballot: &OpenedBallot) -> Result<bool> {
-    let is_new = !list_opened_ballots(conn, &[&ballot.claim_id])?.contains(ballot);
-    if is_new {
-        diesel::insert_into(opened_ballots::table).values(ballot).execute(conn)?;
-    }
+/// Records a ballot. Returns false if the registration has opened it in the same way before.
+pub fn save_opened_ballot(conn: &mut Connection, ballot: &OpenedBallot) -> Result<bool> {
+    let key = (&ballot.claim_id, &ballot.poll_id, ballot.number, ballot.link);
+    let is_new = diesel::delete(opened_ballots::table.find(key)).execute(conn)? == 0;
+    diesel::insert_into(opened_ballots::table).values(ballot).execute(conn)?;
     Ok(is_new)
+}
+
+pub fn find_by_serial(
+    conn: &mut Connection,
+    poll: &PollId,
+    digest: &str,
+) -> Result<Option<OpenedBallot>> {
+    let row = opened_ballots::table
+        .filter(opened_ballots::poll_id.eq(poll))
+        .filter(opened_ballots::serial_digest.eq(digest));
+    Ok(row.select(OpenedBallot::as_select()).first(conn).optional()?)
 }
 
 pub fn list_opened_ballots(

@@ -200,7 +200,14 @@ pub fn end(
     );
     let changed_rows = diesel::update(row).set(change).execute(conn)?;
 
-    diesel::delete(cast_sessions::table.filter(cast_sessions::check_id.eq(id))).execute(conn)?;
+    // A session that rests on two approvals of a registration refers to only one of them.
+    let row = identity_checks::table.find(id).select(identity_checks::claim_id);
+    let claim: Option<ClaimId> = row.first::<Option<ClaimId>>(conn).optional()?.flatten();
+    let mut ids = vec![id.clone()];
+    ids.extend(list_by_claims(conn, &Vec::from_iter(&claim))?.into_iter().map(|row| row.id));
+
+    diesel::delete(cast_sessions::table.filter(cast_sessions::check_id.eq_any(ids)))
+        .execute(conn)?;
     Ok(changed_rows == 1)
 }
 

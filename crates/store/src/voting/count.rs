@@ -33,6 +33,8 @@ pub struct Count {
     pub signed_at: Option<Timestamp>,
     /// When the required number of trustees' shares was reached.
     pub complete_at: Option<Timestamp>,
+    /// JSON with the number of tallied ballots for each ID method.
+    pub(crate) id_methods: Option<String>,
 }
 
 /// A trustee's submission.
@@ -59,6 +61,8 @@ pub struct Tally {
     pub area: i64,
     /// The closing statement that the trustees sign.
     pub statement: String,
+    /// JSON with the number of tallied ballots for each ID method.
+    pub id_methods: String,
 }
 
 /// The result of a count.
@@ -168,6 +172,12 @@ pub fn begin(conn: &mut Connection, poll: &PollId, sheet: &str, at: Timestamp) -
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
     Ok(counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
+}
+
+/// Returns `None` before the tally, and if version 0.7.0 or earlier computed it.
+pub fn find_id_methods(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
+    let json = counts::table.find(poll).select(counts::id_methods).first::<Option<String>>(conn);
+    Ok(json.optional()?.flatten())
 }
 
 /// Like [`find`], but locks the count until the transaction ends.

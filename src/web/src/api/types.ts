@@ -339,9 +339,10 @@ export interface paths {
         /**
          * Confirm an owner's identity in advance.
          * @description Compare the owner's identity document with the roll first. For the next 180 days, the owner can
-         *     use the same browser to sign in and to vote with their slip. This replaces their previous check.
+         *     use the same browser to sign in and to vote with their slip. This signs out their other phones.
+         *     If a colleague confirms the same registration too, the owner needs no slip.
          *
-         *     **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
@@ -363,7 +364,7 @@ export interface paths {
         put?: never;
         /**
          * Decline a request because the person is not the owner.
-         * @description **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
@@ -386,13 +387,38 @@ export interface paths {
         /**
          * See which owner is asking to be checked.
          * @description Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
-         *     only that poll's tellers and canvassers may. The access is recorded in the audit log.
+         *     that poll's tellers and canvassers may. The chair, members and supervisors may always check an
+         *     owner who has registered. The access is recorded in the audit log.
          *
-         *     **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_look_up_owner"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/claim-queue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the queue of claims, oldest first.
+         * @description It leaves out the photos of owners whose slips you have handled.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
+        get: operations["claims_show_queue"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -433,10 +459,11 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Confirm a claim and create a new version of the roll.
-         * @description Only the preparatory group may do this.
+         * Confirm a claim.
+         * @description If it has a photo, this enrols its phone for 180 days. Compare the photo with the name, the code
+         *     and the roll's ID characters first. Only the preparatory group may change the roll.
          *
-         *     **Roles:** `chair`, `member`.
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
@@ -506,9 +533,10 @@ export interface paths {
         put?: never;
         /**
          * Reject a claim with a reason.
-         * @description Only the preparatory group may do this.
+         * @description If it enrols a phone, its owner can retake the photo, and a colleague can still approve it.
+         *     Supervisors may reject only such claims.
          *
-         *     **Roles:** `chair`, `member`.
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
@@ -659,7 +687,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List the community's in-person checks.
+         * List the community's identity checks.
          * @description Only the chair, members and supervisors may do this.
          *
          *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
@@ -685,7 +713,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Revoke an in-person check, or all checks by one witness.
+         * Revoke an identity check, or all checks by one witness.
          * @description Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
          *     that have been cast stay counted unless you void them.
          *
@@ -8193,8 +8221,9 @@ export interface paths {
         put?: never;
         post?: never;
         /**
-         * Withdraw an undecided claim.
-         * @description Its personal data are erased immediately.
+         * Withdraw a claim.
+         * @description Its personal data are erased immediately. One that enrols a phone can also be withdrawn after
+         *     its approval, but it is kept as evidence if it has opened a ballot or changed the roll.
          */
         delete: operations["claims_withdraw"];
         options?: never;
@@ -8235,6 +8264,89 @@ export interface paths {
         post?: never;
         /** Remove a photo or document from an undecided claim. */
         delete: operations["claims_detach"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/claims/{number}/leave": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Remove a registration from this browser.
+         * @description The registration stays valid, and its owner can move it to another phone.
+         */
+        post: operations["claims_forget_registration"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/claims/{number}/move": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Move a registration to this phone.
+         * @description This takes the receipt's secret and the handwritten code, and five wrong codes lock it. The old
+         *     phone is signed out. To vote without a slip, the new one needs two live approvals of its own.
+         */
+        post: operations["claims_move_registration"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/claims/{number}/photo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Send or retake a registration's photo.
+         * @description The body is a JPEG, PNG or WebP of at most 10 MiB. It shows the ID card, with the signed note
+         *     over the portrait. This puts the registration in the queue, also after a rejection.
+         */
+        put: operations["claims_send_photo"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/claims/{number}/way": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Choose another way to be checked.
+         * @description Use `no_slip` if the owner cannot get her slip. This reopens a rejected registration, and erases
+         *     its photo.
+         */
+        put: operations["claims_change_way"];
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -8452,7 +8564,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Find out who can check an owner in person. */
+        /** Find out how owners can register, and who can check them. */
         get: operations["voting_show_check_offer"];
         put?: never;
         post?: never;
@@ -8473,8 +8585,8 @@ export interface paths {
         put?: never;
         /**
          * Register as an owner.
-         * @description Owners use this if they are missing from the roll, are listed incorrectly, or have a new phone
-         *     number. The reply does not reveal who is on the roll. If you send an owner's pass in the
+         * @description Owners use this to vote by phone, or if they are missing from the roll, are listed incorrectly or
+         *     have a new phone number. The reply does not reveal who is on the roll. If you send an owner's pass in the
          *     `Yepiao-Secret` header, the claim appears on that owner's My Home page.
          */
         post: operations["claims_submit"];
@@ -8997,7 +9109,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Ask to be checked in person, as an owner.
+         * Ask for a live check, as an owner.
          * @description The request is valid for ten minutes. The response does not reveal whether the flat or the name
          *     is on the roll.
          */
@@ -9191,6 +9303,27 @@ export interface paths {
          *     restores it. Nothing happens if the roll has no number for this owner.
          */
         delete: operations["public_remove_owner_phone"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/registered-pass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign in to My Home with an approved registration.
+         * @description This sets the cookie `yepiao_owner`. A photo is enough only once the phone has opened a ballot
+         *     with the flat's slip.
+         */
+        post: operations["claims_create_registered_pass"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -9396,6 +9529,26 @@ export interface paths {
          *     in the receipt.
          */
         get: operations["lists_show_receipt_status"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/registrations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the registrations that this browser holds.
+         * @description They come from the `yepiao_registrations` cookies. Without any, the list is empty.
+         */
+        get: operations["claims_list_registrations"];
         put?: never;
         post?: never;
         delete?: never;
@@ -9707,6 +9860,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/ballot-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get your ballot link without a slip.
+         * @description Two staff members must each have approved the registration in person, by video or by phone.
+         *     Voting must be open. Open the link as usual, and send the key to `cast-sessions/check`. Each call
+         *     replaces the links from the one before.
+         *
+         *     **Authentication:** `key` in the request body.
+         */
+        post: operations["voting_deliver_links"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/ballots": {
         parameters: {
             query?: never;
@@ -9818,9 +9995,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Confirm the voter's identity with an in-person check made in advance.
-         * @description Returns a voting token with the level `witness`. Owner tokens from an SMS sign-in are never
-         *     accepted.
+         * Confirm the voter's identity with an approved registration or an earlier check.
+         * @description Returns a voting token with the level `witness`, `photo` or `two_witnesses`. Owner tokens from
+         *     an SMS sign-in are never accepted.
          *
          *     **Authentication:** `session` in the request body.
          */
@@ -10446,6 +10623,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/registrations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Count the registrations that were approved, rejected or left waiting. */
+        get: operations["public_count_registrations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/result": {
         parameters: {
             query?: never;
@@ -10516,7 +10710,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a public poll's rules with their sources. */
+        /**
+         * Get a public poll's rules with their sources.
+         * @description A poll that hires, renews or dismisses the property company accepts no photos, so its
+         *     `identity_level` omits `photo` here, even if `rules.toml` lists it.
+         */
         get: operations["public_public_rules"];
         put?: never;
         post?: never;
@@ -11601,7 +11799,7 @@ export interface components {
             override_reason?: string | null;
             override_reasons?: components["schemas"]["OverrideReasons"];
         };
-        /** @description A witness's confirmation that they saw an owner with their identity document. */
+        /** @description One staff member's approval of an owner's identity. */
         AdvanceCheck: {
             /** @description For a valid check, one entry for each running poll that covers the owner and accepts checks. */
             ballots?: components["schemas"]["CheckedBallot"][];
@@ -11612,6 +11810,7 @@ export interface components {
             ended_by?: string;
             expires_at: components["schemas"]["DateTime"];
             id: string;
+            method: components["schemas"]["ApprovalMethod"];
             state: components["schemas"]["AdvanceCheckState"];
             /** @description The witness's name. */
             witness: string;
@@ -11702,6 +11901,8 @@ export interface components {
             awaiting?: components["schemas"]["Awaited"];
             numbers: number[];
         };
+        /** @enum {string} */
+        ApprovalMethod: "in_person" | "video" | "call" | "photo";
         /** @description Whether a majority was reached. */
         ApprovalReached: {
             carried: boolean;
@@ -12269,6 +12470,11 @@ export interface components {
         /** @description A voting session that is waiting for the second factor. */
         CastSession: {
             /**
+             * @description When staff last approved a phone for one of this flat's owners. Show it, so that an owner who
+             *     did not register can object.
+             */
+            approved_at?: components["schemas"]["DateTime"];
+            /**
              * @description A sentence for each ballot in the voter's name that staff voided or replaced. Missing if
              *     there are none.
              */
@@ -12364,16 +12570,24 @@ export interface components {
         };
         /** @enum {string} */
         Channel: "electronic" | "paper" | "assisted";
-        /** @description Where owners can be checked in person. */
+        /** @description How owners can register and be checked. */
         CheckOffer: {
             contact?: components["schemas"]["PollContact"];
+            /** @description Whether two live approvals replace the slip in the current poll. */
+            gives_links: boolean;
             /**
              * @description False if the community has no roll, or has neither a running poll nor anybody who can check
              *     owners.
              */
             is_available: boolean;
+            /** @description Whether the roll has so few names that everybody should add proof of ownership. */
+            needs_proof: boolean;
             /** @description Whether a check lets the owner vote in the current poll, as well as sign in. */
             opens_ballot: boolean;
+            /** @description The id of the running poll that is closest to voting. */
+            poll?: string;
+            /** @description Whether owners can register with a photo now. Photos close 24 hours before voting ends. */
+            takes_photos: boolean;
             /** @description The names of up to four tellers. Canvassers can also check owners in their own buildings. */
             witnesses: string[];
         };
@@ -12408,6 +12622,7 @@ export interface components {
         };
         /** @description Identifies an owner's request to be checked. */
         CheckSerial: {
+            method?: components["schemas"]["LiveMethod"] | null;
             /**
              * @description The twelve digits on the owner's screen.
              * @example 5820 4719 3366
@@ -12423,12 +12638,9 @@ export interface components {
             /** @description The poll's id. */
             poll: string;
         };
-        /**
-         * @description A voting session, with the tokens of the owners whose identity was checked in person on this
-         *     phone.
-         */
+        /** @description A voting session, with the proofs that staff have approved this phone. */
         CheckedPasses: {
-            /** @description Secrets from `GET …/owner/resume`. */
+            /** @description The keys of registrations, or secrets from `GET …/owner/resume`. At most eight are read. */
             passes: string[];
             session: string;
         };
@@ -12525,6 +12737,17 @@ export interface components {
         /** @description Number and secret of a new claim. They cannot be shown again. */
         ClaimMade: {
             /**
+             * @description Present if you sent `way`. For her photo, the owner writes 业主投票 and these six digits on a
+             *     note, signs it and lays it over the portrait on her ID card.
+             * @example 482915
+             */
+            code?: string;
+            /**
+             * @description Present if you sent `way`. Only this key can change the registration or open a ballot, and
+             *     `secret` only shows its status. Browsers also get it as a cookie.
+             */
+            key?: string;
+            /**
              * @description The claim's number: 8 characters, of which the last is a check character. It identifies the
              *     claim but grants no access.
              * @example K7P4-92XD
@@ -12532,6 +12755,20 @@ export interface components {
             number: string;
             /** @description The secret that gives access to the claim. Send it in the `Yepiao-Secret` header. */
             secret: string;
+        };
+        /** @description The claims that need staff. */
+        ClaimQueue: {
+            enrolled_count: number;
+            for_colleagues?: components["schemas"]["PhotosForColleagues"];
+            /**
+             * @description These have a photo or documents to review. A photo returns here if its approver has since
+             *     handled the owner's slip or become a candidate.
+             */
+            in_review: components["schemas"]["QueuePart"];
+            /** @description These owners are waiting for a check in person, by video or by phone. */
+            live_checks: components["schemas"]["QueuePart"];
+            /** @description A colleague can still approve these. */
+            rejected: components["schemas"]["QueuePart"];
         };
         /** @enum {string} */
         ClaimRejectionReason: "not_proven" | "unreadable" | "other_holder" | "unit_unknown" | "repeated" | "nothing_to_change";
@@ -12546,6 +12783,9 @@ export interface components {
              * @description The deadline for staff to answer. Present only for a pending phone number change.
              */
             due_on?: string;
+            /** @description Present if the claim enrols a phone. */
+            enrolment?: components["schemas"]["EnrolmentState"];
+            /** @description The documents. For a claim that enrols a phone, only its key lists them. */
             files: components["schemas"]["KeptFile"][];
             /** @description Whether the claim only requests a phone number change. */
             is_phone_change: boolean;
@@ -12860,20 +13100,21 @@ export interface components {
         /** @description A request to confirm a claim. It also says how the roll changes. */
         Confirmation: {
             /** @description The answer for the claimant. */
-            answer: string;
+            answer?: string | null;
             /**
              * @description The version of the roll on which the decision is based: the `base` that was shown with the
-             *     claim. Omit it if there is no roll yet. `new_unit` then starts one, which needs
+             *     claim. You need it only with `becomes`. Omit it if there is no roll yet. `new_unit` then starts one, which needs
              *     `PUT …/roll/official-totals` before any vote.
              */
             base?: string | null;
             /**
              * @description How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
              *     `replaces` replaces one or all right holders, and `new_unit` adds a unit. `identifies`
-             *     names an owner who was unknown, which requires an uploaded file or `certificate`.
+             *     names an owner who was unknown, which requires an uploaded file or `certificate`. Omit it to
+             *     approve the photo of an owner who is already listed.
              * @example joins
              */
-            becomes: string;
+            becomes?: string | null;
             /** @description The number of the ownership certificate (权证号). */
             certificate?: string | null;
             /** @description The codes of errors to overrule, because the values are right although they are unusual. */
@@ -13093,6 +13334,15 @@ export interface components {
             /** @description The decision's id, which is needed to undo it. */
             id: string;
             reason?: string;
+        };
+        /** @description A ballot link. It works like the one on a slip, but only together with the registration's key. */
+        DeliveredLink: {
+            link: string;
+            unit: components["schemas"]["Address"];
+        };
+        /** @description An owner has several links if she shares some of her flats with other people. */
+        DeliveredLinks: {
+            items: components["schemas"]["DeliveredLink"][];
         };
         /** @description Slip counts for all stairwells that the caller may see. */
         DeliveriesByStair: {
@@ -13380,6 +13630,43 @@ export interface components {
             name: string;
             reason: components["schemas"]["SignInEnd"];
             unit: components["schemas"]["Address"];
+        };
+        /** @description What a reviewer needs to enrol a phone. */
+        EnrolmentDetails: {
+            /** @description Its approvals, newest first. */
+            checks: components["schemas"]["AdvanceCheck"][];
+            /** @description The six digits that the note must show. */
+            code?: string;
+            /** @description The photo with which that phone was enrolled. */
+            earlier_photo?: components["schemas"]["KeptFile"];
+            /**
+             * @description Whether approving the photo lets the owner vote. It does not if she has no slip, or if a
+             *     running poll accepts no photos.
+             */
+            is_photo_enough: boolean;
+            /** @description Whether another phone is enrolled for this owner. */
+            is_repeat: boolean;
+            live_approvals: number;
+            /** @description The only number on which a call counts as a live check. If it is missing, use video. */
+            number_to_call?: string;
+            /** @description The ID card with the note. Download it like the claim's files. */
+            photo?: components["schemas"]["KeptFile"];
+            /** @description Why you may not see the photo. `photo` and `code` are then missing. */
+            photo_hidden?: components["schemas"]["Words"];
+            stage: components["schemas"]["RegistrationStage"];
+            way: components["schemas"]["RegistrationWay"];
+        };
+        /** @description How far the enrolment of a phone has come. */
+        EnrolmentState: {
+            /** @description The id of the community. */
+            community: string;
+            has_photo: boolean;
+            /** @description How many people have approved this phone live. With two, it needs no slip. */
+            live_approvals: number;
+            /** @description Present only if you send the key. */
+            own?: components["schemas"]["OwnEnrolment"];
+            stage: components["schemas"]["RegistrationStage"];
+            way: components["schemas"]["RegistrationWay"];
         };
         /** @description The result of recording an owner's response to a list. */
         EnteredListLine: {
@@ -13936,6 +14223,14 @@ export interface components {
             /** @description The number of trustees who were needed for the count. */
             needed: number;
         };
+        /** @description The proof that the caller made the registration. */
+        HandwrittenCode: {
+            /**
+             * @description The six digits on the note in the photo.
+             * @example 482915
+             */
+            code: string;
+        };
         /** @description The service's state. */
         Health: {
             /** @description Always `up`. */
@@ -13956,6 +14251,15 @@ export interface components {
              *     vote again.
              */
             has_vote: boolean;
+        };
+        /** @description A registration that this phone holds. */
+        HeldRegistration: {
+            claim: components["schemas"]["ClaimState"];
+            key: string;
+        };
+        /** @description The registrations in a browser's cookies (at most four), newest first. */
+        HeldRegistrations: {
+            items: components["schemas"]["HeldRegistration"][];
         };
         /** @description A reply from the property company that staff have not approved yet. */
         HeldReply: {
@@ -14052,8 +14356,13 @@ export interface components {
              */
             since?: components["schemas"]["DateTime"];
         };
+        /** @description The number of counted online ballots that rest on one ID method. */
+        IdMethodCount: {
+            ballots: number;
+            level: components["schemas"]["Identification"];
+        };
         /** @enum {string} */
-        Identification: "sms" | "witness" | "official" | "digits";
+        Identification: "sms" | "witness" | "official" | "digits" | "photo" | "two_witnesses";
         /** @enum {string} */
         IdentityKind: "person" | "organisation";
         /**
@@ -14569,6 +14878,11 @@ export interface components {
             /** @description The state of the link. The link can be used only if this is `good`. */
             state: components["schemas"]["LinkState"];
         };
+        /** @description Identifies an enrolled phone. */
+        LinkRequest: {
+            /** @description The registration's key. */
+            key: string;
+        };
         /** @enum {string} */
         LinkStage: "preparing" | "running" | "ended" | "cancelled";
         /** @enum {string} */
@@ -15009,6 +15323,8 @@ export interface components {
             /** @description The result. Present only for a recorded vote that is closed. */
             verdict?: components["schemas"]["MatterVerdict"];
         };
+        /** @enum {string} */
+        LiveMethod: "in_person" | "video" | "call";
         /** @description The size and root hash of a log. */
         LogHead: {
             /** @description Root of the Merkle tree, hexadecimal. */
@@ -15056,6 +15372,8 @@ export interface components {
             claim: components["schemas"]["Claim"];
             /** @description The claimant's personal data. Missing after the data has been erased. */
             claimant?: components["schemas"]["Claimant"];
+            /** @description Present if the claim enrols a phone. */
+            enrolment?: components["schemas"]["EnrolmentDetails"];
             files: components["schemas"]["KeptFile"][];
             /**
              * @description Whether one of the right holders has the claimant's name, ignoring differences in script and
@@ -15750,23 +16068,26 @@ export interface components {
             /** @description Limits the decision to these rows. By default, it applies to all rows with this problem. */
             rows?: components["schemas"]["RowNamed"][] | null;
         };
-        /** @description The flat and name of an owner who wants to be checked. */
+        /** @description The owner who wants to be checked. Send either `key`, or `unit` and `name`. */
         NewCheckRequest: {
+            /** @description The key of the registration that the check is to approve. */
+            key?: string | null;
             /**
              * @description The name as written on the roll.
              * @example 王小明
              */
-            name: string;
-            unit: components["schemas"]["Unit"];
+            name?: string | null;
+            unit?: components["schemas"]["Unit"] | null;
         };
-        /** @description A claim by somebody who is missing from the roll or wrongly listed. */
+        /** @description An owner's registration. */
         NewClaim: {
             /**
              * @description The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决,
-             *     `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记.
+             *     `inheritance` 继承, `construction` 合法建造, `handover` 已交付、尚未登记. The default is
+             *     `certificate`.
              * @example certificate
              */
-            basis: string;
+            basis?: string | null;
             /**
              * @description Whether the claimant is already on the roll and only wants to change their number to
              *     `phone`. Staff must answer within three days.
@@ -15788,6 +16109,7 @@ export interface components {
             /** @description The pass from `…/claims/pass`. If it is valid for `phone`, staff see the number as verified. */
             phone_pass?: string | null;
             unit: components["schemas"]["Unit"];
+            way?: components["schemas"]["RegistrationWay"] | null;
         };
         /** @description The mapping from the file's columns to roll fields. */
         NewColumns: {
@@ -16794,6 +17116,10 @@ export interface components {
             /** @enum {string} */
             made_by: "service";
         };
+        /** @description How the owner wants to be checked from now on. */
+        NewWay: {
+            way: components["schemas"]["RegistrationWay"];
+        };
         /** @description A request to create a webhook. */
         NewWebhook: {
             /**
@@ -17510,6 +17836,20 @@ export interface components {
             /** @description The new phone number to verify. Omit it to send the code to the account's current number. */
             phone?: string | null;
         };
+        /** @description What only the enrolled phone may see. */
+        OwnEnrolment: {
+            /** @description Its approvals, newest first. */
+            checks: components["schemas"]["AdvanceCheck"][];
+            /**
+             * @description The six digits for the handwritten note. They can move the registration, so they are missing
+             *     once it is confirmed.
+             */
+            code?: string;
+            /** @description The name as it was entered. Empty once erased. */
+            name: string;
+            /** @description Whether `POST …/owner/registered-pass` would sign this phone in to My Home. */
+            opens_home: boolean;
+        };
         OwnHandOver: {
             /** @description The community's id. */
             community: string;
@@ -17977,6 +18317,8 @@ export interface components {
         };
         /** @description The flat and full name, as written on the newest roll. */
         OwnerToCheck: {
+            /** @description The id of the registration that these digits belong to. Missing for a sign-in to My Home. */
+            claim?: string;
             name: string;
             /** @description Why the owner cannot vote in a running poll yet, even after this check. */
             owner_note?: components["schemas"]["Words"];
@@ -18636,6 +18978,11 @@ export interface components {
          * @enum {string}
          */
         PhotoRule: "never" | "unsigned" | "always";
+        /** @description The photos that are waiting, but that the caller may not review. */
+        PhotosForColleagues: {
+            count: number;
+            reason: components["schemas"]["Words"];
+        };
         /** @description A province, a city or the whole country, with what its law allows. */
         Place: {
             /** @description The words that identify the place in an address. */
@@ -18904,6 +19251,11 @@ export interface components {
              *     poll valid. Present if the disclosure's `level` is `warning`.
              */
             headline_warning?: components["schemas"]["Words"];
+            /**
+             * @description How the voters of the counted online ballots were identified. Unused methods are left out.
+             *     Absent if version 0.7.0 or earlier added up the ballots.
+             */
+            id_methods?: components["schemas"]["IdMethodCount"][];
             /** @description What each item has decided, in ballot order. Use this to name the winners. */
             items: components["schemas"]["ResultItem"][];
             /**
@@ -19599,6 +19951,24 @@ export interface components {
             /** @description The unit's address. Unknown parts are empty. */
             unit: components["schemas"]["Address"];
         };
+        /** @description A claim in the queue, without personal data. */
+        QueueEntry: {
+            claim: components["schemas"]["Claim"];
+            due_at: components["schemas"]["DateTime"];
+            /** @description Whether the roll has the claimant's name for this flat. */
+            is_listed: boolean;
+            /** @description Whether another phone is enrolled for this flat. */
+            is_repeat: boolean;
+            live_approvals: number;
+            waits_since: components["schemas"]["DateTime"];
+            /** @description Missing if the claim enrols no phone. */
+            way?: components["schemas"]["RegistrationWay"];
+        };
+        /** @description The oldest 200 claims of one kind. */
+        QueuePart: {
+            count: number;
+            items: components["schemas"]["QueueEntry"][];
+        };
         /** @description The number and secret of an issue that was just raised. */
         RaisedIssue: {
             /**
@@ -19645,6 +20015,33 @@ export interface components {
             /** @description When the reference in the URL expires. */
             expires_at: components["schemas"]["DateTime"];
         };
+        /** @description A registered owner's sign-in. */
+        RegisteredPass: {
+            /** @description The owner's `id` in `GET …/owner/resume`. */
+            owner: string;
+            /** @description A pass like the ones from `GET …/owner/resume`. It never counts as fresh. */
+            pass: string;
+        };
+        /**
+         * @description The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
+         *     has two approvals. A registration that is later withdrawn or retaken drops out.
+         */
+        RegistrationCounts: {
+            /** Format: int64 */
+            approved: number;
+            /** Format: int64 */
+            rejected: number;
+            /** Format: int64 */
+            waiting: number;
+        };
+        /**
+         * @description What a registration is waiting for. `ended` means that it was withdrawn, or that its approvals
+         *     have expired or were replaced or revoked. `moved` is shown only to the phone that it has left.
+         * @enum {string}
+         */
+        RegistrationStage: "needs_photo" | "in_review" | "needs_live_check" | "rejected" | "enrolled" | "ended" | "moved";
+        /** @enum {string} */
+        RegistrationWay: "photo" | "live" | "no_slip";
         /** @description An envelope that was recorded as void. */
         RejectedEnvelope: {
             /** @description The same flat as `room`, as a structured address. */
@@ -19667,7 +20064,7 @@ export interface components {
         /** @description A request to reject a claim. */
         Rejection: {
             /** @description The answer for the claimant. */
-            answer: string;
+            answer?: string | null;
             /**
              * @description `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or
              *     `nothing_to_change`. The last one reveals that the claimant is on the roll, so use it only
@@ -23330,6 +23727,34 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    claims_show_queue: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The queue */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimQueue"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     claims_list: {
         parameters: {
             query?: {
@@ -23490,12 +23915,28 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
+            /**
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
+             *     - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+             *     - [`chair_prints_slips`](/problems/chair_prints_slips): The chair prints the slips, so owners whom the chair approves could not vote. Ask a member or a supervisor
+             *     - [`reviewer_barred`](/problems/reviewer_barred): You have a conflict of interest in this poll, so you cannot approve owners. Ask a colleague
+             */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             404: components["responses"]["NotFound"];
             /**
              * @description - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
              *     - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several units, correct them all without the ID number, and then add it back to each
              *     - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number. Set `certificate`, or have the claimant upload the document with `POST …/public/claims/{number}/files`.
+             *     - [`photo_missing`](/problems/photo_missing): This registration has no photo. Wait for the owner to send one, or check them in person or by video. The owner sends one with `PUT …/public/claims/{number}/photo`. For a live check, use `POST …/check-requests/confirm`.
              */
             409: {
                 headers: {
@@ -40758,7 +41199,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret, a pass for its phone, or its owner's pass */
+                /** @description The claim's key or secret, a pass for its phone, or its owner's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -40788,7 +41229,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret, or a pass for its phone */
+                /** @description The claim's key if it has one, or else its secret or a pass for its phone */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -40816,7 +41257,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret, a pass for its phone, or its owner's pass */
+                /** @description The claim's key or secret, a pass for its phone, or its owner's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -40865,6 +41306,17 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            /** @description - [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from `POST …/public/claims/{number}/move`. */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
              *     - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong
@@ -40885,6 +41337,17 @@ export interface operations {
              *     - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
              */
             409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description - [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from `POST …/public/claims/{number}/move`. */
+            410: {
                 headers: {
                     /** @description The request's ID in the service's log */
                     "Yepiao-Request"?: string;
@@ -40959,7 +41422,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret, or a pass for its phone */
+                /** @description The claim's key if it has one, or else its secret or a pass for its phone */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -40981,6 +41444,157 @@ export interface operations {
             };
             401: components["responses"]["Unauthorized"];
             404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    claims_forget_registration: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The registration's key */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The claim's number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The cookie is removed */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    claims_move_registration: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The secret on the receipt */
+                "Yepiao-Secret": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The claim's number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HandwrittenCode"];
+            };
+        };
+        responses: {
+            /** @description The new key */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldRegistration"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    claims_send_photo: {
+        parameters: {
+            query: {
+                /**
+                 * @description Must be true. An ID photo is sensitive personal information, so the owner has to agree to
+                 *     its use separately (PIPL 29).
+                 */
+                consent: boolean;
+            };
+            header: {
+                /** @description The registration's key */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The claim's number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        /** @description The photo */
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description The stored photo */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["KeptFile"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    claims_change_way: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The registration's key */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The claim's number. */
+                number: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewWay"];
+            };
+        };
+        responses: {
+            /** @description The claim's state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimState"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -41460,7 +42074,10 @@ export interface operations {
                 };
             };
             404: components["responses"]["NotFound"];
-            /** @description - [`claims_full`](/problems/claims_full): Too many registrations are waiting for review. Please contact a staff member */
+            /**
+             * @description - [`claims_full`](/problems/claims_full): Too many registrations are waiting for review. Please contact a staff member
+             *     - [`photos_not_offered`](/problems/photos_not_offered): You cannot register with a photo now. Ask staff to check you in person or by video, or vote on paper
+             */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -42756,6 +43373,36 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    claims_create_registered_pass: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The registration's key */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The pass */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisteredPass"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     public_resume_owners: {
         parameters: {
             query?: never;
@@ -43191,6 +43838,32 @@ export interface operations {
                 };
             };
             401: components["responses"]["Unauthorized"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    claims_list_registrations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The registrations */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldRegistrations"];
+                };
+            };
             404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -43894,6 +44567,40 @@ export interface operations {
             };
             401: components["responses"]["Unauthorized"];
             404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_deliver_links: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LinkRequest"];
+            };
+        };
+        responses: {
+            /** @description The links */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeliveredLinks"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -46169,6 +46876,32 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            default: components["responses"]["OtherError"];
+        };
+    };
+    public_count_registrations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The counts */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegistrationCounts"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
     };

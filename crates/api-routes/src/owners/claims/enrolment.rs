@@ -2,7 +2,7 @@
 
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
+use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::{
@@ -32,7 +32,7 @@ pub(super) fn routes(router: &mut Router) {
     });
 }
 
-#[derive(Deserialize, IntoParams)]
+#[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 struct PhotoConsent {

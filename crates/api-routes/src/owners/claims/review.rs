@@ -127,6 +127,9 @@ struct EnrolmentDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     code: Option<Zeroizing<String>>,
+    /// Whether approving the photo lets the owner vote. It does not if she has no slip, or if a
+    /// running poll accepts no photos.
+    is_photo_enough: bool,
     /// Whether another phone is enrolled for this owner.
     is_repeat: bool,
     /// The photo with which that phone was enrolled.
@@ -153,6 +156,7 @@ impl EnrolmentDetails {
             photo: photo.filter(|_| hidden.is_none()).map(StoredFile::from),
             photo_hidden: hidden.map(|refusal| refusal.describe().text.into()),
             code: review.code,
+            is_photo_enough: review.is_photo_enough,
             is_repeat: review.is_repeat,
             earlier_photo: review.earlier_photo.map(|photo| photo.file.into()),
             number_to_call: review.number_to_call,

@@ -1,4 +1,4 @@
-//! The result (计票结果). All its figures come from the signed certificate, so the page cannot
+//! The result (计票结果). All its vote totals come from the signed certificate, so the page cannot
 //! differ from the certificate.
 
 use serde::Serialize;
@@ -18,6 +18,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_election::certificate::public::AreaCheck;
 use yepiao_election::certificate::{Candidate, Decision, ItemStanding, Verdict};
 use yepiao_election::record::Edition;
+use yepiao_election::rules::Identification;
 use yepiao_flows::voting::counting::{self, CertifiedResult};
 use yepiao_flows::voting::disclosure::{caveats, second_tally};
 use yepiao_flows::voting::polls::signed_result::{ItemTotals, parse_payload};
@@ -124,6 +125,11 @@ struct PollResult {
     /// What each item has decided, in ballot order. Use this to name the winners.
     items: Vec<ResultItem>,
     certified: Certificate,
+    /// How the voters of the counted online ballots were identified. Unused methods are left out.
+    /// Absent if version 0.7.0 or earlier added up the ballots.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    id_methods: Option<Vec<IdMethodCount>>,
     disclosure: ResultDisclosure,
     /// The reason for a warning in a few words, such as "Recounted". Show it instead of calling the
     /// poll valid. Present if the disclosure's `level` is `warning`.
@@ -146,6 +152,13 @@ struct PollResult {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     second_tally: Option<ResultSecondTally>,
+}
+
+/// The number of counted online ballots that rest on one ID method.
+#[derive(Serialize, ToSchema)]
+struct IdMethodCount {
+    level: Identification,
+    ballots: usize,
 }
 
 /// What an item has decided. Its figures are at the same position in `certified.items`.
@@ -250,6 +263,9 @@ impl PollResult {
         let Figures { edition, mut items, certified } = figures;
         let caveats = caveats::list(ctx, &poll)?;
         let disclosure = disclosure::load_edition(ctx, &poll, edition)?;
+        let id_methods = counting::load_id_methods(ctx, &poll.row.id)?.map(|counts| {
+            counts.into_iter().map(|(level, ballots)| IdMethodCount { level, ballots }).collect()
+        });
 
         // A second tally and a draw belong to the result that is in force.
         let is_current = superseded_by.is_none();
@@ -277,6 +293,7 @@ impl PollResult {
             undermined_by: basis::find_lost(ctx, &poll)?.map(|lost| lost.poll.into()),
             items,
             certified,
+            id_methods,
             headline_warning: headline::describe_warning(ctx, &poll, &disclosure)?.map(Into::into),
             disclosure: disclosure.into(),
             place_warning: Caveat::explain_all(&caveats).map(Into::into),

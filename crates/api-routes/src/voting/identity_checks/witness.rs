@@ -9,7 +9,7 @@ use yepiao_api::{Access, Body, CommunityPath, PendingAnswer, Router, StaffCall, 
 use yepiao_election::channels::approval::Method;
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
-use yepiao_flows::voting::casting::advance_check::{self, Step};
+use yepiao_flows::voting::casting::advance_check::{self, Applicant, Step};
 use yepiao_flows::voting::casting::ballot_access;
 use yepiao_flows::voting::check_offer;
 
@@ -46,6 +46,10 @@ enum LiveMethod {
 struct OwnerToCheck {
     unit: Address,
     name: String,
+    /// The id of the registration that these digits belong to. Missing for a sign-in to My Home.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    claim: Option<String>,
     /// Why the owner cannot vote in a running poll yet, even after this check.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -78,14 +82,15 @@ fn run_step(
         }
         let access = poll_access.as_ref().unwrap_or(access);
 
-        let owner = match advance_check::handle_request(ctx, access, poll.as_ref(), &serial, step)?
-        {
-            Ok(owner) => owner,
-            Err(refusal) => return Ok(Err(refusal)),
-        };
+        let Applicant { owner, claim } =
+            match advance_check::handle_request(ctx, access, poll.as_ref(), &serial, step)? {
+                Ok(applicant) => applicant,
+                Err(refusal) => return Ok(Err(refusal)),
+            };
 
         let hindrance = ballot_access::find_owners_hindrance(ctx, access.community(), &owner)?;
         let view = OwnerToCheck {
+            claim: claim.map(String::from),
             name: owner.name.to_string(),
             unit: owner.unit.into(),
             owner_note: hindrance.map(|refusal| refusal.describe().text.into()),

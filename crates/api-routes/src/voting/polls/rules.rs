@@ -10,10 +10,11 @@ use yepiao_api::{
     Result, Router, StaffCall, add_routes,
 };
 use yepiao_assembly::pasted::clean_text;
+use yepiao_election::channels::approval::Method;
 use yepiao_election::rules::{Adjustment, Basis, Cited, RuleSet, cited, widen_rules};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::{communities, community_rules};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::{check_offer, polls};
 use yepiao_flows::{CommunityAccess, Context, OptionExt, Permission};
 use yepiao_store::ids::{CommunityId, Entity};
 
@@ -283,6 +284,9 @@ fn choose_rules(
 }
 
 /// Get a public poll's rules with their sources.
+///
+/// A poll that hires, renews or dismisses the property company accepts no photos, so its
+/// `identity_level` omits `photo` here, even if `rules.toml` lists it.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/rules",
@@ -299,7 +303,15 @@ fn choose_rules(
 fn show_public_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        Ok(reply::with_one_minute_cache(reply::json(200, &build_rules_view(&poll)?)?))
+        let mut view = build_rules_view(&poll)?;
+
+        if !check_offer::accepts_method(&poll, Method::Photo)
+            && let Some(rule) = view.rules.iter_mut().find(|rule| rule.key == "identity_level")
+            && let Value::Array(levels) = &mut rule.value
+        {
+            levels.retain(|level| level != "photo");
+        }
+        Ok(reply::with_one_minute_cache(reply::json(200, &view)?))
     })
 }
 

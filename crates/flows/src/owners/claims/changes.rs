@@ -12,13 +12,15 @@ use yepiao_store::upkeep::erasure;
 use crate::accounts::audit;
 use crate::accounts::events::{self, EventType};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::owners::claims::{PersonalData, check_undecided, erase, photo};
+use crate::owners::claims::{PersonalData, check_undecided, count_flats, erase, photo};
 use crate::owners::identity_checks::{self, VALID_FOR};
 use crate::owners::rolls;
 use crate::{Context, Error, Refusal, Result};
 
-/// Maximum total size of the files of one community's undecided claims: about a thousand photos.
+/// Maximum total size of the files of one community's undecided claims: about a thousand photos,
+/// and one more for each flat.
 const MAX_PENDING_BYTES: i64 = 512 << 20;
+const PENDING_BYTES_PER_FLAT: i64 = 512 << 10;
 
 /// Makes the refusals of [`add_document`] that are known before the file is decoded.
 pub fn check_accepts_document(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
@@ -32,17 +34,21 @@ pub fn check_accepts_document(ctx: &mut Context<'_>, claim: &Claim) -> Result<()
 
 fn check_pending_bytes(ctx: &mut Context<'_>, claim: &Claim, new_bytes: usize) -> Result<()> {
     let sizes = claim::undecided_file_sizes(ctx.conn, &claim.community_id)?;
-    if sizes.into_iter().fold(i64::try_from(new_bytes)?, i64::saturating_add) > MAX_PENDING_BYTES {
+    let for_flats = count_flats(ctx, &claim.community_id)?.saturating_mul(PENDING_BYTES_PER_FLAT);
+    let total = sizes.into_iter().fold(i64::try_from(new_bytes)?, i64::saturating_add);
+    if total > MAX_PENDING_BYTES.saturating_add(for_flats) {
         return Err(Refusal::ClaimFilesFull.into());
     }
     Ok(())
 }
 
-/// Whether this is a rejected registration, which its owner can complete and staff can approve.
+/// Whether this is a rejected registration, which its owner can complete and staff can approve. One
+/// that has opened a ballot is evidence, and stays as it is.
 pub(crate) fn can_reopen(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
     Ok(claim.state == ClaimStatus::Rejected
         && PersonalData::unseal(ctx, claim)?.is_some()
-        && enrolment::get(ctx.conn, &claim.id)?.way.is_some())
+        && enrolment::get(ctx.conn, &claim.id)?.way.is_some()
+        && enrolment::list_opened_ballots(ctx.conn, &[&claim.id])?.is_empty())
 }
 
 /// Takes back the decision on a claim that did not change the roll.
@@ -78,7 +84,7 @@ pub(super) fn enter_queue(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
 
 /// Changes how the owner wants to be checked. Approvals that she already has stay valid.
 pub(crate) fn change_way(ctx: &mut Context<'_>, claim: &Claim, way: Way) -> Result<()> {
-    if claim.state != ClaimStatus::Confirmed {
+    if claim.state != ClaimStatus::Confirmed || way == Way::Photo {
         lock_for_claimant(ctx, claim)?;
     }
     if claim.state == ClaimStatus::Rejected {
@@ -87,7 +93,9 @@ pub(crate) fn change_way(ctx: &mut Context<'_>, claim: &Claim, way: Way) -> Resu
     enrolment::set_way(ctx.conn, &claim.id, way)?;
 
     let has_documents = !files::list(ctx, Owner(Kind::Claim, &claim.id))?.is_empty();
-    if claim.state != ClaimStatus::Confirmed && way != Way::Photo && has_documents {
+    if way == Way::Photo && photo::find(ctx, &claim.id)?.is_none() {
+        enrolment::set_sent_at(ctx.conn, &claim.id, None)?;
+    } else if claim.state != ClaimStatus::Confirmed && has_documents {
         enter_queue(ctx, claim)?;
     }
     Ok(())

@@ -21,6 +21,8 @@ use crate::{Context, Refusal, Result};
 const SCOPE: &str = "registration_key";
 /// Browsers keep a cookie for at most 400 days. That covers the wait for a review and the approval.
 const KEY_TTL: TimeDelta = TimeDelta::days(400);
+/// A browser may still have the keys of registrations that were withdrawn.
+const MAX_KEYS_READ: usize = 20;
 const MAX_WRONG_CODES: i64 = 5;
 
 pub struct Key {
@@ -107,9 +109,10 @@ pub fn list_in_cookies(
     keys.sort_unstable();
 
     let mut held = Vec::new();
-    for (_, key) in keys.into_iter().rev().take(MAX_OWNERS) {
+    for (_, key) in keys.into_iter().rev().take(MAX_KEYS_READ) {
         held.extend(find(ctx, community, key)?);
     }
+    held.truncate(MAX_OWNERS);
     Ok(held)
 }
 

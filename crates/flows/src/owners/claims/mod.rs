@@ -188,7 +188,7 @@ pub fn submit(
     fields::accept_all!(unit, note, name, phone);
 
     let UnitAddress { building, stair, room } =
-        super::rolls::normalize_address(ctx, community, &unit)?;
+        rolls::normalize_address(ctx, community, &unit)?;
     let is_phone_proven =
         input.phone_pass.is_some_and(|secret| own::proves_phone(ctx, community, &secret, &phone));
     // An empty number gets a key too, which no code can match. Rows without a key are all decrypted

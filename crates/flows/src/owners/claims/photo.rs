@@ -13,8 +13,8 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::expiry::{PHOTO_RETENTION_DAYS, add_days};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
-use crate::owners::claims::{changes, check_undecided};
-use crate::{CommunityAccess, Context, Result};
+use crate::owners::claims::{MAX_PENDING_CLAIMS, changes, check_undecided, count_flats};
+use crate::{CommunityAccess, Context, Refusal, Result};
 
 fn to_folder(claim: &ClaimId) -> String {
     format!("{claim}/photo")
@@ -33,6 +33,12 @@ pub fn find(ctx: &mut Context<'_>, claim: &ClaimId) -> Result<Option<File>> {
 pub(crate) fn check_accepted(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
     if !changes::can_reopen(ctx, claim)? {
         check_undecided(claim)?;
+    }
+
+    // Visitors must not fill the community's quota with photos that nobody has time to reject.
+    let limit = MAX_PENDING_CLAIMS.saturating_add(count_flats(ctx, &claim.community_id)?);
+    if enrolment::count_waiting(ctx.conn, &claim.community_id, ctx.now)? > limit {
+        return Err(Refusal::ClaimsFull.into());
     }
     files::check_room(ctx, &claim.community_id, Kind::IdPhoto)
 }

@@ -407,8 +407,8 @@ pub const DATA_KINDS: &[DataKind] = &[
             "confirms who is registering; you can be checked in person or by video instead, or vote on paper",
         ],
         audience: [
-            "等待核对或被退回时：核对的人；此后只有监督人员；每次查看都留下记录",
-            "reviewers while it is waiting or rejected, and afterwards only supervisors (each view is logged)",
+            "等待核对或被退回时，以及有人用同一业主的名义再次登记时：核对的人；其余时候只有监督人员；每次查看都留下记录",
+            "reviewers while it is waiting or rejected, or when the same owner registers again; otherwise only supervisors (each view is logged)",
         ],
         until: RetentionLimit::IdPhoto,
     },

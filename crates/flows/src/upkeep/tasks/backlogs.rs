@@ -24,6 +24,7 @@ use crate::owners::{rolls, sms_health};
 use crate::upkeep::retention;
 use crate::voting::casting::requests;
 use crate::voting::doors::{register, visits};
+use crate::voting::enrolments::queue;
 use crate::voting::notices::{self, PostingStatus, RequiredNotice};
 use crate::voting::paper::closing;
 use crate::voting::polls::{self, Poll};
@@ -296,7 +297,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::Imports, imports);
     }
     if scope.covers(access, Permission::DecideClaims) {
-        tasks.add(BacklogKind::Claims, task::claim_backlog(ctx.conn, community)?);
+        tasks.add(BacklogKind::Claims, queue::count_backlog(ctx, community)?);
     }
 
     // A member facing a public recall may not do any of these tasks.

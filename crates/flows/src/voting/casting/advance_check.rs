@@ -2,10 +2,10 @@
 //!
 //! A check belongs to the community, so it outlasts the poll for which its witness was appointed.
 
-use yepiao_election::channels::approval::{Approvals, Link, Method};
+use yepiao_election::channels::approval::{Approvals, IN_ADVANCE, Link, Method};
 use yepiao_election::rules::Identification;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{CommunityId, IdentityCheckId, PollId};
+use yepiao_store::ids::{ClaimId, CommunityId, IdentityCheckId, PollId};
 use yepiao_store::owners::enrolment::{self, OpenedBallot};
 use yepiao_store::owners::{check_request, identity_check};
 use yepiao_store::voting::cast_session::CastSession;
@@ -30,9 +30,6 @@ use crate::voting::enrolments::{link, review};
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
-/// A suffix for the witness's name, so that the record does not imply that they saw the vote cast.
-pub(super) const IN_ADVANCE: &str = "（事先核验）";
-
 /// An action that a witness can take on a request.
 #[derive(Clone, Copy)]
 pub enum Step {
@@ -40,6 +37,13 @@ pub enum Step {
     LookUp,
     Confirm(Method),
     Decline,
+}
+
+/// The owner who made a request.
+pub struct Applicant {
+    pub owner: Owner,
+    /// The registration that the request belongs to.
+    pub claim: Option<ClaimId>,
 }
 
 /// Carries out a step and returns the owner. A name that is not on the roll is refused inside `Ok`,
@@ -50,7 +54,7 @@ pub fn handle_request(
     poll_id: Option<&PollId>,
     serial: &str,
     step: Step,
-) -> Result<Result<Owner, Refusal>> {
+) -> Result<Result<Applicant, Refusal>> {
     community::lock(ctx.conn, access.community())?;
     let poll = poll_id.map(|id| polls::lock(ctx, access, id)).transpose()?;
     let poll = poll.as_deref();
@@ -82,8 +86,12 @@ pub fn handle_request(
     let action = match step {
         Step::LookUp => Action::LookedAtVoter,
         Step::Confirm(method) => {
+            if request.claim.is_none() && method != Method::InPerson {
+                return Err(Refusal::WitnessNeeded.into());
+            }
             check_method(ctx, access.community(), poll, &owner, method)?;
-            let id = choose_check_id(ctx, access, &request, is_witness)?;
+            let id =
+                choose_check_id(ctx, access, &request, is_witness && method == Method::InPerson)?;
             let check = NewCheck { id, owner: &owner, method, claim: request.claim.as_ref() };
 
             // A registration's request stays, so that a colleague on the same call can use it too.
@@ -100,7 +108,7 @@ pub fn handle_request(
         }
     };
     audit::record_in_community(ctx, access, action, subject, &details)?;
-    Ok(Ok(owner))
+    Ok(Ok(Applicant { owner, claim: request.claim }))
 }
 
 /// Returns false for a reviewer, who may only approve registrations, and refuses anybody else.
@@ -145,15 +153,15 @@ fn check_method(
 }
 
 /// The check that has its request's id gives the phone a fresh pass, which can cast recorded votes.
-/// Only a witness may grant one, because the chair and the members have a stake in such votes.
+/// That takes a witness who has met the owner, because the chair and members have a stake in them.
 fn choose_check_id(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     request: &WaitingRequest,
-    is_witness: bool,
+    is_fresh: bool,
 ) -> Result<IdentityCheckId> {
     let is_taken = identity_check::by_id(ctx.conn, access.community(), &request.id)?.is_some();
-    Ok(if is_witness && !is_taken { request.id.clone() } else { ctx.new_id() })
+    Ok(if is_fresh && !is_taken { request.id.clone() } else { ctx.new_id() })
 }
 
 /// Finds the living owner whom the newest roll lists under this flat and name.
@@ -231,7 +239,7 @@ pub fn identify_voter(
 }
 
 /// Names the approvers on whom the ballot will rest. `usable` are all checks of `check`'s phone.
-/// Returns `None` if the service gave this phone its link, and two live approvals no longer hold.
+/// Returns `None` if the link came from the service, and they include no two live approvals.
 fn attest(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -241,22 +249,25 @@ fn attest(
 ) -> Result<Option<Attestation>> {
     let in_advance = |name: &String| format!("{name}{IN_ADVANCE}");
 
+    if Attestation::parse(&session.attested_by)?.approvals.link == Link::Service {
+        return Ok(link::find_pair(ctx, poll, usable)?.map(|pair| Attestation {
+            names: pair.people.names().iter().map(in_advance).collect(),
+            approvals: Approvals { methods: pair.methods.to_vec(), link: Link::Service },
+        }));
+    }
+
     if let Some(claim) = &check.row.claim_id {
-        let to_ballot = |link| OpenedBallot {
+        let ballot = OpenedBallot {
             claim_id: claim.clone(),
             poll_id: poll.row.id.clone(),
             number: session.number,
-            link,
+            link: Link::Slip,
+            slip_id: session.slip_id.clone(),
+            serial_digest: None,
+            moves: enrolment::get(ctx.conn, claim)?.moves,
         };
-        if enrolment::list_opened_ballots(ctx.conn, &[claim])?.contains(&to_ballot(Link::Service)) {
-            return Ok(link::find_pair(ctx, poll, usable)?.map(|pair| Attestation {
-                names: pair.people.names().iter().map(in_advance).collect(),
-                approvals: Approvals { methods: pair.methods.to_vec(), link: Link::Service },
-            }));
-        }
-        enrolment::add_opened_ballot(ctx.conn, &to_ballot(Link::Slip))?;
+        enrolment::save_opened_ballot(ctx.conn, &ballot)?;
     }
-
     Ok(Some(Attestation {
         names: vec![in_advance(&check.witness_name)],
         approvals: Approvals { methods: vec![check.row.method], link: Link::Slip },

@@ -133,6 +133,13 @@ pub(super) fn confirm_session(
     level: Identification,
     attestation: &Attestation,
 ) -> Result<IdentifiedVoter> {
+    // A link that the service gave after two approvals works only while they hold.
+    if session.confirmed_at.is_none()
+        && Attestation::parse(&session.attested_by)?.approvals.link != attestation.approvals.link
+    {
+        return Err(Refusal::SecondApprovalNeeded.into());
+    }
+
     let attested_by = attestation.to_json()?;
     let until = ctx.now + RENEWAL_PERIOD;
     if !cast_session::confirm(ctx.conn, &session.id, level, &attested_by, ctx.now, until)? {

@@ -1,8 +1,9 @@
-//! Finds the counted electronic ballots whose witness could have handled the slip with another
-//! account, and so could have cast them alone.
+//! Finds the counted electronic ballots whose witness could have handled the slip, or given the
+//! second approval, with another account, and so could have cast them alone.
 
 use std::collections::HashMap;
 
+use yepiao_election::channels::approval::IN_ADVANCE;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
 use yepiao_store::Timestamp;
@@ -13,7 +14,6 @@ use yepiao_store::voting::{ballot, log as logs, voter};
 use crate::accounts::audit::Action;
 use crate::accounts::two_people::Span;
 use crate::owners::identity_checks::{self, VALID_FOR};
-use crate::voting::casting::advance_check::IN_ADVANCE;
 use crate::voting::casting::attestation;
 use crate::voting::casting::holders::parse_holder_keys;
 use crate::voting::casting::slip_handlers::SlipHandlers;
@@ -26,6 +26,8 @@ struct WitnessedBallot {
     voter: i64,
     cast_at: Timestamp,
     attested_by: Vec<String>,
+    /// Whether a second approver took the place of the slip.
+    has_two_approvers: bool,
 }
 
 /// An identity check that could have opened a voter's ballot.
@@ -86,7 +88,9 @@ pub(crate) fn list_voters(
         let accounts = slips.list(Some(ballot.voter)).into_iter().cloned();
         let handlers: Vec<Act> = accounts.map(|account| Act { account, span }).collect();
 
-        if pairs.are_linked(ctx, &witnesses, &handlers)? {
+        if pairs.are_linked(ctx, &witnesses, &handlers)?
+            || (ballot.has_two_approvers && pairs.are_linked(ctx, &witnesses, &witnesses)?)
+        {
             voters.push(ballot.voter);
         }
     }
@@ -107,8 +111,14 @@ fn list_witnessed_ballots(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Wi
             && let Some(&voter) = voters_by_leaf.get(&method.idx)
         {
             let cast_at = Timestamp::try_from(log::leaf(ctx, poll, method.idx)?.time)?;
-            let attested_by = attestation::Attestation::parse(&method.attested_by)?.names;
-            ballots.push(WitnessedBallot { voter, cast_at, attested_by });
+            let stored = attestation::Attestation::parse(&method.attested_by)?;
+            let has_two_approvers = stored.to_level(method.level) == Identification::TwoWitnesses;
+            ballots.push(WitnessedBallot {
+                voter,
+                cast_at,
+                attested_by: stored.names,
+                has_two_approvers,
+            });
         }
     }
     Ok(ballots)

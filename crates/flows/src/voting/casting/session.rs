@@ -27,10 +27,10 @@ use crate::owners::identity_checks::VALID_FOR;
 use crate::voting::casting::attestation::Attestation;
 use crate::voting::casting::{CastingPoll, challenge, holders, remote};
 use crate::voting::disclosure::own_ballots;
-use crate::voting::log;
 use crate::voting::opening::slips::{self, SlipLookup};
 use crate::voting::opening::{slip_origins, voters};
 use crate::voting::shares::VoterShare;
+use crate::voting::{enrolments, log};
 use crate::{Context, Refusal, Result, ResultExt as _};
 
 /// Time allowed for completing the second factor.
@@ -188,14 +188,17 @@ pub fn begin(
 
     let serial = Serial::parse(serial).map_err(|_| Refusal::SlipUnknown)?;
     let credential = claim.credential.to_string();
-    let (number, slip_id) =
-        match slips::find(ctx, poll.poll_id(), &serial)?.ok_or(Refusal::SlipUnknown)? {
-            SlipLookup::Valid { number, slip } => (number, slip),
-            SlipLookup::Void { number } if owns_credential(ctx, poll, number, &credential)? => {
-                return Err(Refusal::SlipVoid.into());
-            }
-            SlipLookup::Void { .. } => return Err(Refusal::SlipUnknown.into()),
-        };
+    let (found, link) = match slips::find(ctx, poll.poll_id(), &serial)? {
+        Some(found) => (Some(found), Link::Slip),
+        None => (enrolments::link::find_slip(ctx, poll.poll_id(), &serial)?, Link::Service),
+    };
+    let (number, slip_id) = match found.ok_or(Refusal::SlipUnknown)? {
+        SlipLookup::Valid { number, slip } => (number, slip),
+        SlipLookup::Void { number } if owns_credential(ctx, poll, number, &credential)? => {
+            return Err(Refusal::SlipVoid.into());
+        }
+        SlipLookup::Void { .. } => return Err(Refusal::SlipUnknown.into()),
+    };
 
     let voter = load_voter(ctx, poll, number)?;
     if voter.point.as_deref() != Some(&credential) {
@@ -233,7 +236,8 @@ pub fn begin(
     ctx.rng.fill_bytes(&mut random);
     let pairing = format!("{:04}", u64::from_be_bytes(random).rem_euclid(10_000));
 
-    let link = if is_identified { Link::Service } else { Link::Slip };
+    let needs_two_approvals = link == Link::Service && !is_identified;
+    let link = if is_identified { Link::Service } else { link };
     let attestation =
         Attestation { names: Vec::new(), approvals: Approvals { methods: Vec::new(), link } };
     let row = CastSession {
@@ -259,6 +263,9 @@ pub fn begin(
     let rules = poll.rules.rules();
     let mut levels = owners.usable_levels(&rules.identity_level.value);
     levels.retain(|level| *level != Identification::Sms || ctx.sms.is_available());
+    if needs_two_approvals {
+        levels.clear();
+    }
 
     // A number that cannot be decrypted must not keep the voter from using another method.
     let lacks_phone = matches!(voters::phone(ctx, &voter), Ok(None));

@@ -53,7 +53,7 @@ pub use progress::{
 pub(crate) use self_check::{check_envelope_note, sign_sheet};
 pub use supplement::is_record_outdated;
 pub(crate) use supplement::update_supplement;
-pub use tally::{save_tally, tally};
+pub use tally::{load_id_methods, save_tally, tally};
 pub use trustees::{TrusteeCountView, submit_shares, submit_signature};
 use yepiao_election::log::closing::{Closing, Statement};
 use yepiao_election::record::RecordError;

@@ -14,7 +14,6 @@ use yepiao_store::voting::ballot::{self, CastMethod};
 use yepiao_store::voting::opening::CredentialFiles;
 use yepiao_store::voting::{log as rows, voter};
 
-use crate::base::column;
 use crate::owners::rolls;
 use crate::voting::casting::attestation::Attestation;
 use crate::voting::counting::Context;

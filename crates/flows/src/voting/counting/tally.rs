@@ -1,24 +1,30 @@
 //! Verifies the valid ballots again, adds them up without decrypting them, and builds the closing
 //! statement for both sums.
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use yepiao_crypto::elgamal::{Ciphertext, EncodedCiphertext};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::ballot::check::check_all;
+use yepiao_election::channels::turnout::count_ballots_by_level;
 use yepiao_election::json::to_canonical;
 use yepiao_election::log::closing::Statement;
 use yepiao_election::pair::{Pair, PairFault, PairFiles};
+use yepiao_election::rules::Identification;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Tally};
 use yepiao_store::voting::log as rows;
 
 use crate::accounts::audit::{self, Action};
+use crate::base::column;
 use crate::voting::counting::begin::load_closed_poll;
 use crate::voting::counting::source::RecordSource;
 use crate::voting::counting::{Context, Error, InternalError, service_trustee, write_error};
 use crate::voting::polls;
 use crate::{OptionExt, Result, ResultExt as _};
+
+const ID_METHODS_COLUMN: &str = "counts.id_methods";
 
 /// Converts a fault to an internal error. Ballots were checked when they were accepted, so only
 /// writing can fail.
@@ -117,6 +123,7 @@ pub fn tally(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Tally>> {
     let statement =
         Statement::new(source.parsed_opening.election.phi(), sheet, tally_events).to_string();
 
+    let id_methods = count_ballots_by_level(&source.history, &source.lines(ctx)?);
     let area = i64::try_from(area)?;
     Ok(Some(Tally {
         people_tally: people_tally?,
@@ -124,7 +131,17 @@ pub fn tally(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Tally>> {
         ballots,
         area,
         statement,
+        id_methods: column::to_json(ID_METHODS_COLUMN, &id_methods)?,
     }))
+}
+
+/// Returns the number of tallied ballots for each ID method, without reading the ballots.
+pub fn load_id_methods(
+    ctx: &mut Context<'_>,
+    id: &PollId,
+) -> Result<Option<BTreeMap<Identification, usize>>> {
+    let json = count::find_id_methods(ctx.conn, id)?;
+    Ok(json.map(|json| column::from_json(ID_METHODS_COLUMN, &json)).transpose()?)
 }
 
 fn tally_to_json(tally: &[Vec<Ciphertext>]) -> Result<String> {

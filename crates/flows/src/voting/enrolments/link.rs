@@ -6,6 +6,7 @@
 use yepiao_assembly::course::Phase;
 use yepiao_election::channels::approval::{Link, Method};
 use yepiao_election::roll::UnitAddress;
+use yepiao_election::serial::Serial;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::{ClaimId, PollId};
 use yepiao_store::owners::enrolment::{self, OpenedBallot};
@@ -20,14 +21,15 @@ use crate::owners::identity_checks::{self, Check};
 use crate::voting::casting::holders::Household;
 use crate::voting::casting::{ballot_access, independence};
 use crate::voting::check_offer;
-use crate::voting::opening::{self, slips, voters};
+use crate::voting::opening::slips::SlipLookup;
+use crate::voting::opening::{self, voters};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, OptionExt as _, Refusal, Result};
 
 pub struct BallotLink {
     /// The flat to which the slip is addressed.
     pub unit: UnitAddress,
-    /// The part of the link after `#`, as on the slip.
+    /// The part of the link after `#`.
     pub fragment: Zeroizing<String>,
 }
 
@@ -62,13 +64,39 @@ pub(crate) fn find_pair(
     Ok(None)
 }
 
+fn digest_serial(ctx: &Context<'_>, poll: &PollId, serial: &Serial) -> String {
+    ctx.vault.keyed_digest("link_serial", &[poll, &serial.to_string()])
+}
+
+/// Finds the slip that a delivered link stands for. The link has its own serial, so that it can never
+/// pass for the slip and open a ballot with a single approval.
+pub(crate) fn find_slip(
+    ctx: &mut Context<'_>,
+    poll: &PollId,
+    serial: &Serial,
+) -> Result<Option<SlipLookup>> {
+    let digest = digest_serial(ctx, poll, serial);
+    let Some(OpenedBallot { number, slip_id, .. }) =
+        enrolment::find_by_serial(ctx.conn, poll, &digest)?
+    else {
+        return Ok(None);
+    };
+
+    Ok(Some(if slip::voided_ids(ctx.conn, &[&slip_id])?.is_empty() {
+        SlipLookup::Valid { number, slip: slip_id }
+    } else {
+        SlipLookup::Void { number }
+    }))
+}
+
 /// Returns the id of the registration that this key enrols in the poll's community.
 pub fn find_claim_id(ctx: &mut Context<'_>, poll: &PollId, key: &str) -> Result<ClaimId> {
     let (_, community) = polls::load_public(ctx, poll)?;
     Ok(keys::find_claim(ctx, &community.id, key)?.id)
 }
 
-/// Returns a link for each of the owner's votes, and logs its first delivery.
+/// Returns a link for each of the owner's votes, and logs its first delivery. The links that this
+/// registration got before stop working.
 pub fn deliver(ctx: &mut Context<'_>, poll_id: &PollId, key: &str) -> Result<Vec<BallotLink>> {
     let (poll, community) = polls::load_public(ctx, poll_id)?;
     match poll.phase() {
@@ -124,7 +152,7 @@ fn deliver_one(
     let Some(slip) = issued.iter().find(|slip| slip.void_at.is_none()) else {
         return Ok(Err(Refusal::SlipVoid));
     };
-    let serial = slips::decrypt_serial(ctx, slip)?;
+    let serial = Serial::random(ctx.rng);
     let credential = voters::credential(ctx, voter)?
         .or_inconsistent(&voter.poll_id, "is open but has no credentials")?;
 
@@ -133,8 +161,11 @@ fn deliver_one(
         poll_id: voter.poll_id.clone(),
         number: voter.number,
         link: Link::Service,
+        slip_id: slip.id.clone(),
+        serial_digest: Some(digest_serial(ctx, &voter.poll_id, &serial)),
+        moves: enrolment::get(ctx.conn, claim)?.moves,
     };
-    if enrolment::add_opened_ballot(ctx.conn, &ballot)? {
+    if enrolment::save_opened_ballot(ctx.conn, &ballot)? {
         let details = [
             ("voter", voter.number.into()),
             ("first", pair.people.first().account().as_str().into()),

@@ -10,7 +10,7 @@ use crate::base::files::SanitisedFile;
 use crate::owners::claims::{self, photo};
 use crate::owners::identity_checks::Check;
 use crate::owners::pass::{self, IssuedPass};
-use crate::voting::check_offer;
+use crate::voting::check_offer::{self, CheckOffer};
 use crate::voting::enrolments::standing::{self, Standing};
 use crate::{Context, Refusal, Result};
 
@@ -18,6 +18,11 @@ use crate::{Context, Refusal, Result};
 pub fn check_way(ctx: &mut Context<'_>, community: &CommunityId, way: Way) -> Result<()> {
     if way == Way::Photo && !check_offer::takes_photos(ctx, community)? {
         return Err(Refusal::PhotosNotOffered.into());
+    }
+
+    let is_refused = |offer: CheckOffer| offer.poll.is_some() && !offer.gives_links;
+    if way == Way::NoSlip && check_offer::find(ctx, community)?.is_some_and(is_refused) {
+        return Err(Refusal::LinksNotOffered.into());
     }
     Ok(())
 }
@@ -51,7 +56,8 @@ pub fn find_check_for_home<'s>(
     };
 
     let opened = enrolment::list_opened_ballots(ctx.conn, &[&standing.claim.id])?;
-    let has_slip = opened.iter().any(|ballot| ballot.link == Link::Slip);
+    let moves = standing.enrolment.moves;
+    let has_slip = opened.iter().any(|ballot| ballot.link == Link::Slip && ballot.moves == moves);
     Ok(if check.row.method.is_live() || has_slip { Ok(check) } else { Err(Refusal::HomeNeedsSlip) })
 }
 

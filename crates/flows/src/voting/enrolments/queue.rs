@@ -7,6 +7,7 @@ use yepiao_store::ids::{ClaimId, CommunityId};
 use yepiao_store::owners::claim::{self, ClaimStatus};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 use yepiao_store::owners::roll;
+use yepiao_store::upkeep::task;
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::owners::claims::{self, photo};
@@ -16,7 +17,7 @@ use crate::owners::rolls::{Unit, voting_names};
 use crate::voting::enrolments::review;
 use crate::voting::enrolments::standing::{self, Stage, Standing};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Refusal, Result};
+use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 /// Staff have a day to review a registration.
 const REVIEW_DUE: TimeDelta = TimeDelta::days(1);
@@ -73,14 +74,18 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
 
     let applicants = find_applicants(ctx, access.community(), waiting)?;
     let owners: Vec<&Owner> = applicants.iter().map(|applicant| &applicant.owner).collect();
+    let can_change_roll = access.has_permission(Permission::DecideClaims);
     let hindrances = review::list_hindrances(ctx, access, &owners)?;
 
     for (Applicant { standing, owner, is_listed }, hindrance) in
         applicants.into_iter().zip(hindrances)
     {
         let stage = standing.stage();
+        let can_add_to_roll =
+            can_change_roll && !is_listed && standing.claim.state == ClaimStatus::Open;
         if let Some(refusal) = hindrance
             && stage == Stage::InReview
+            && !can_add_to_roll
             && has_photo(ctx, &standing)?
         {
             let (count, _) = queue.for_colleagues.get_or_insert((0, refusal));
@@ -179,14 +184,37 @@ pub struct PublicCounts {
 pub fn count_for_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<PublicCounts> {
     let community = &poll.row.community_id;
     let until = poll.ends_at().map_or(ctx.now, |end| end.min(ctx.now));
-    let mut count_decided =
-        |state| enrolment::count_decided(ctx.conn, community, state, until - VALID_FOR, until);
+    let from = until - VALID_FOR;
+    let absent = enrolment::list_absent_owners(ctx.conn, community, from, until)?;
+    let half_approved = i64::try_from(absent.iter().filter(|owner| owner.is_confirmed).count())?;
+    let uncalled = i64::try_from(absent.iter().filter(|owner| !owner.is_in_review).count())?;
 
-    let approved = count_decided(ClaimStatus::Confirmed)?;
-    let rejected = count_decided(ClaimStatus::Rejected)?;
+    let confirmed =
+        enrolment::count_decided(ctx.conn, community, ClaimStatus::Confirmed, from, until)?;
     Ok(PublicCounts {
-        approved,
-        rejected,
-        waiting: enrolment::count_waiting(ctx.conn, community, until)?,
+        approved: confirmed.saturating_sub(half_approved),
+        waiting: enrolment::count_waiting(ctx.conn, community, until)?.saturating_add(uncalled),
+        rejected: enrolment::count_decided(
+            ctx.conn,
+            community,
+            ClaimStatus::Rejected,
+            from,
+            until,
+        )?,
     })
+}
+
+/// Counts the claims that wait for staff, and returns since when the oldest has waited. This is
+/// cheap, because it leaves out the registrations that have returned to the queue.
+pub(crate) fn count_backlog(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<task::Backlog> {
+    let (in_review, oldest) = task::claim_backlog(ctx.conn, community)?;
+    let mut absent =
+        enrolment::list_absent_owners(ctx.conn, community, ctx.now - VALID_FOR, ctx.now)?;
+    absent.retain(|owner| !owner.is_in_review);
+
+    let times = absent.iter().map(|owner| owner.created_at).chain(oldest);
+    Ok((in_review.saturating_add(i64::try_from(absent.len())?), times.min()))
 }

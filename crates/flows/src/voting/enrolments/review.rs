@@ -7,7 +7,7 @@ use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
-use yepiao_store::owners::enrolment::Way;
+use yepiao_store::owners::enrolment::{self, Way};
 use yepiao_store::voting::voter;
 use zeroize::Zeroizing;
 
@@ -81,6 +81,11 @@ fn find_listed_owner(
     }
 }
 
+fn is_listed(ctx: &mut Context<'_>, access: &CommunityAccess, claim: &Claim) -> Result<bool> {
+    let Some(identity) = claims::find_identity(ctx, claim)? else { return Ok(false) };
+    Ok(find_listed_owner(ctx, access, &identity)?.is_some())
+}
+
 /// Returns why the caller may not review a registration's photo.
 fn find_hindrance(
     ctx: &mut Context<'_>,
@@ -141,6 +146,8 @@ pub struct EnrolmentReview {
     /// The handwritten code, if the caller may see the photo.
     pub code: Option<Zeroizing<String>>,
     pub earlier_photo: Option<IdPhoto>,
+    /// Whether approving the photo would let the owner vote with her slip.
+    pub is_photo_enough: bool,
     /// Whether another phone is enrolled for this owner.
     pub is_repeat: bool,
     /// The number on the roll, while the registration is waiting for a live check.
@@ -162,6 +169,8 @@ pub fn look(
 
     let code = details.person.as_ref().and_then(|person| person.code.clone());
     let mut review = EnrolmentReview {
+        is_photo_enough: standing.enrolment.way != Some(Way::NoSlip)
+            && is_accepted(ctx, access, Method::Photo)?,
         standing,
         photo,
         photo_refusal,
@@ -179,7 +188,9 @@ pub fn look(
         if shows_photo {
             review.earlier_photo = find_earlier_photo(ctx, claim, &owner)?;
         }
-        if review.standing.stage() == Stage::NeedsLiveCheck && accepts_calls(ctx, access)? {
+        if review.standing.stage() == Stage::NeedsLiveCheck
+            && is_accepted(ctx, access, Method::Call)?
+        {
             let number = rolls::find_number_to_call(ctx, access.community(), &owner.holder);
             review.number_to_call = number?;
         }
@@ -187,9 +198,10 @@ pub fn look(
     Ok((details, review))
 }
 
-fn accepts_calls(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<bool> {
+/// Whether every running poll accepts this method.
+fn is_accepted(ctx: &mut Context<'_>, access: &CommunityAccess, method: Method) -> Result<bool> {
     let polls = check_offer::list_running_polls(ctx, access.community())?;
-    Ok(polls.iter().all(|poll| check_offer::accepts_method(poll, Method::Call)))
+    Ok(polls.iter().all(|poll| check_offer::accepts_method(poll, method)))
 }
 
 /// Returns a claim's document, its photo or the owner's earlier photo. The access is logged.
@@ -277,35 +289,52 @@ pub fn approve(
         return Err(Refusal::ClaimDecided.into());
     }
 
-    let is_undecided = claim.state != ClaimStatus::Confirmed;
     let needs_change = Refusal::Field { field: "becomes", reason: FieldError::Empty };
-    match approval.change.as_ref().filter(|_| is_undecided) {
+    let change = approval.change.as_ref().filter(|_| claim.state != ClaimStatus::Confirmed);
+    match change {
         Some(change) => {
             let team = authorize_roll_change(ctx, access)?;
             claims::confirm(ctx, &team, id, version, base, change, answer)?;
+            if !has_photo {
+                return claims::get(ctx, access, id);
+            }
         }
         None if standing.enrolment.way.is_none() => return Err(needs_change.into()),
-        None if !has_photo => return Err(Refusal::PhotoMissing.into()),
+        None if standing.enrolment.sent_at.is_none() => return Err(Refusal::PhotoMissing.into()),
         None => {}
     }
 
-    if has_photo {
-        let identity = claims::find_identity(ctx, claim)?.ok_or(Refusal::ClaimDecided)?;
-        let owner = find_listed_owner(ctx, access, &identity)?.ok_or(needs_change)?;
-        if let Some(refusal) = list_hindrances(ctx, access, &[&owner])?.pop().flatten() {
-            return Err(refusal.into());
-        }
-
+    let identity = claims::find_identity(ctx, claim)?.ok_or(Refusal::ClaimDecided)?;
+    let owner = find_listed_owner(ctx, access, &identity)?.ok_or(needs_change)?;
+    if !has_photo {
+        // Only her documents were waiting for review. She still needs a live check.
         save_approval(ctx, access, id, &owner, answer)?;
-        let check =
-            NewCheck { id: ctx.new_id(), owner: &owner, method: Method::Photo, claim: Some(id) };
-        identity_checks::add(ctx, access, &check)?;
-        photo::schedule_erasure(ctx, id)?;
+        return claims::get(ctx, access, id);
+    }
 
-        let details = [("check", check.id.as_str().into())];
-        audit::record_in_community(ctx, access, Action::OwnerChecked, id, &details)?;
+    match list_hindrances(ctx, access, &[&owner])?.pop().flatten() {
+        None => enrol_by_photo(ctx, access, id, &owner, answer)?,
+        // The owner is on the roll now, and her photo stays in the queue for a colleague.
+        Some(_) if change.is_some() => {}
+        Some(refusal) => return Err(refusal.into()),
     }
     claims::get(ctx, access, id)
+}
+
+fn enrol_by_photo(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+    owner: &Owner,
+    answer: Option<&str>,
+) -> Result<()> {
+    save_approval(ctx, access, id, owner, answer)?;
+    let check = NewCheck { id: ctx.new_id(), owner, method: Method::Photo, claim: Some(id) };
+    identity_checks::add(ctx, access, &check)?;
+    photo::schedule_erasure(ctx, id)?;
+
+    let details = [("check", check.id.as_str().into())];
+    audit::record_in_community(ctx, access, Action::OwnerChecked, id, &details)
 }
 
 /// Confirms a listed owner's registration, or reports a further approval of a confirmed one.
@@ -386,8 +415,9 @@ pub fn reject(
 
     // Somebody who may not approve an owner must not be able to keep her from voting either.
     let hindrance = find_hindrance(ctx, access, claim)?;
+    let is_about_photo = has_photo && is_listed(ctx, access, claim)?;
     if let Some(refusal) =
-        hindrance.filter(|refusal| has_photo || *refusal == Refusal::ReviewerBarred)
+        hindrance.filter(|refusal| is_about_photo || *refusal == Refusal::ReviewerBarred)
     {
         return Err(refusal.into());
     }
@@ -395,6 +425,7 @@ pub fn reject(
     if claim.state == ClaimStatus::Confirmed && (undo || standing.has_returned()) {
         if claims::has_changed_roll(ctx, claim)? {
             // The roll stays as it is, and the owner can register again as a listed owner.
+            enrolment::set_sent_at(ctx.conn, id, None)?;
             identity_checks::end_by_claim(ctx, id, Some(&access.caller().account))?;
             audit::record_in_community(ctx, access, Action::ClaimRejected, id, &[])?;
             return claims::get(ctx, access, id);

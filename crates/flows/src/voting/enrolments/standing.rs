@@ -52,8 +52,15 @@ impl Standing {
         live.map(|check| &check.row.witness_id).collect::<BTreeSet<_>>().len()
     }
 
-    /// Whether its photo needs another reviewer, because the first one no longer counts.
+    /// Whether the photo of a confirmed registration needs another reviewer. Either the first one no
+    /// longer counts, or she could only put the owner on the roll.
     pub(super) fn has_returned(&self) -> bool {
+        if self.checks.is_empty() {
+            return self.claim.state == ClaimStatus::Confirmed
+                && self.enrolment.way == Some(Way::Photo)
+                && self.enrolment.sent_at.is_some();
+        }
+
         let needs_other_reviewer = |check: &Check| {
             check.is_valid()
                 && check.row.method == Method::Photo

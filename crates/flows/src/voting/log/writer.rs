@@ -17,7 +17,7 @@ use yepiao_store::voting::log::{self, BallotRows, Growth, Log, Participation};
 use yepiao_store::voting::{ballot, voter};
 use yepiao_store::{Connection, Timestamp};
 
-use crate::base::{clock, column};
+use crate::base::clock;
 use crate::voting::casting::attestation::Attestation;
 use crate::voting::log::batch::{BallotKey, Batch, to_standing};
 use crate::voting::log::{parse_hash, to_i64, to_u64};

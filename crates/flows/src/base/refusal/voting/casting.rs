@@ -363,8 +363,8 @@ refusal_table! {
         403,
         "witness_needed",
         [
-            "这位业主是要登录“我家”，不是在登记。请计票人或上门人员核验",
-            "This owner is signing in to My Home, not registering. Ask a teller or canvasser to check them"
+            "这位业主是要登录“我家”，不是在登记。请计票人或上门人员当面核验",
+            "This owner is signing in to My Home, not registering. Ask a teller or canvasser to check them in person"
         ]
     ),
     SecondApprovalNeeded => (
