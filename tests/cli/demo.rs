@@ -185,6 +185,13 @@ impl Demo {
         let answered: BTreeSet<bool> =
             items(&objections["items"]).iter().map(|one| one["answer"].is_object()).collect();
         assert_eq!(answered.len(), 2, "{objections}");
+
+        for reviewer in ["chengyuan1", "chengyuan2", "jiedao"] {
+            let queue = self.in_community(reviewer, Method::Get, "claim-queue", &Value::Null);
+            let waiting = items(&queue["in_review"]["items"]);
+            let listed = waiting.iter().filter(|entry| entry["is_listed"] == true);
+            assert_eq!(listed.count(), 3, "{queue}");
+        }
     }
 }
 

@@ -21,7 +21,7 @@ const fn delivery_method(slip: &Slip) -> &'static str {
     }
 }
 
-/// Has a member hand one slip to its owner today.
+/// Has the first member hand one slip to its owner today. The second can then still approve photos.
 pub(super) fn hand_over(stage: &Stage<'_>, slip: &Slip) -> Result<(), CommandError> {
     let [member, _] = stage.reviewers()?;
     let delivery = json!({ "serial": slip.serial, "how": "in_person" });

@@ -21,6 +21,7 @@ mod paper;
 mod paperwork;
 mod people;
 mod progress;
+mod registrations;
 mod roll;
 mod show;
 mod skip;
@@ -299,6 +300,7 @@ impl Demo {
         let (slips, trustees) =
             voting_period::hold_voting(&stage, &self.address.origin, &days, &mut random(lang)?)?;
         between::fill_page(&stage)?;
+        registrations::fill_queue(&stage)?;
 
         let next_door = neighbour::set_up_community(&stage, &self.state.password)?;
         between::fill_neighbour_page(&stage, &next_door)?;

@@ -10,28 +10,42 @@ use super::stage::Stage;
 use super::{objections, timeline};
 use crate::cli::CommandError;
 
-pub(super) fn approve_registrations(stage: &Stage<'_>) -> Result<(), CommandError> {
+/// Approves the corrections of the roll. The visitor reviews her photo herself.
+pub(super) fn approve_corrections(stage: &Stage<'_>) -> Result<(), CommandError> {
     let chair = stage.chair()?;
     let claims = format!("{}/claims", stage.community);
 
     for claim in chair.all(&claims)?.iter().filter(|claim| text(claim, "state") == "open") {
         let path = format!("{claims}/{}", text(claim, "id"));
         let (details, etag) = chair.look(&path)?;
+        if details.get("enrolment").is_some() {
+            continue;
+        }
+
         let approval = to_approval(stage, &details);
         match chair.send("POST", &format!("{path}/confirm"), &etag, &approval) {
             // Staff would not guess what is meant either.
             Err(error) if error.code == "flat_similar" || error.code == "field_invalid" => {
-                let answer = stage.write([
-                    "看不出是哪一套房、哪一位业主。请写全楼栋、单元、房号和姓名。",
-                    "We cannot tell which flat or owner this is. Give the building, stairwell, room and full name.",
-                ]);
-                let rejection = json!({ "reason": "unit_unknown", "answer": answer });
-                chair.send("POST", &format!("{path}/reject"), &etag, &rejection)?
+                reject_as_unclear(stage, &path)?;
             }
-            approved => approved?,
-        };
+            approved => drop(approved?),
+        }
     }
 
+    Ok(())
+}
+
+/// Rejects the claim at `path`, because its flat or its owner cannot be found.
+pub(super) fn reject_as_unclear(stage: &Stage<'_>, path: &str) -> Result<(), CommandError> {
+    let [_, reviewer] = stage.reviewers()?;
+    let answer = stage.write([
+        "看不出是哪一套房、哪一位业主。请写全楼栋、单元、房号和姓名。",
+        "We cannot tell which flat or owner this is. Give the building, stairwell, room and full name.",
+    ]);
+
+    let (_, etag) = reviewer.look(path)?;
+    let rejection = json!({ "reason": "unit_unknown", "answer": answer });
+    reviewer.send("POST", &format!("{path}/reject"), &etag, &rejection)?;
     Ok(())
 }
 

@@ -167,6 +167,11 @@ impl<'c> Stage<'c> {
         format!("api/v1/public/polls/{}/{rest}", self.poll)
     }
 
+    /// The path at which owners register.
+    pub(super) fn public_claims(&self) -> String {
+        format!("{}/claims", self.community.replacen("api/v1/", "api/v1/public/", 1))
+    }
+
     /// Advances the poll by one step, acting as the chair.
     pub(super) fn step(&self, step: &str, body: &Value) -> Result<Value, CommandError> {
         let chair = self.chair()?;

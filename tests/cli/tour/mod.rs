@@ -85,6 +85,44 @@ fn a_visitor_who_gives_no_number_and_rejects_herself_still_reaches_a_result() {
 }
 
 #[test]
+fn a_visitor_who_is_not_on_the_roll_and_rejects_her_first_photo_is_enrolled_on_voting_day() {
+    let tour = begin_with(SMALLEST_ROLL.as_bytes());
+    let registration = tour.register(&json!({ "name": "Hana Sato", "way": "photo" }));
+    assert_eq!(tour.report()["position"], "register");
+
+    tour.send_photo(&registration);
+    tour.advance_to("approve");
+    tour.decide_photo("reject", &json!({ "reason": "unreadable" }));
+    assert_eq!(tour.report()["position"], "register");
+
+    tour.send_photo(&registration);
+    assert_eq!(tour.report()["position"], "approve");
+    tour.decide_photo("confirm", &json!({}));
+    assert_eq!(tour.report()["position"], "nominate");
+    assert_eq!(tour.visitor()["name"], "Hana Sato");
+
+    let nomination = tour.nominate();
+    tour.advance_to("review");
+    tour.review(&nomination, &json!({ "verdict": "accept" }));
+    tour.publish();
+    tour.advance_to("vote");
+    assert_eq!(tour.stage(&registration), "enrolled");
+}
+
+#[test]
+fn a_visitor_who_refuses_the_photo_votes_with_a_code() {
+    let tour = begin_with(SMALLEST_ROLL.as_bytes());
+    tour.register(&json!({ "way": "live" }));
+    tour.advance_to("nominate");
+
+    let nomination = tour.nominate();
+    tour.advance_to("review");
+    tour.review(&nomination, &json!({ "verdict": "accept" }));
+    tour.publish();
+    vote_and_verify(&tour);
+}
+
+#[test]
 fn a_visitor_who_skips_registering_and_sends_forms_without_a_code_is_elected() {
     let tour = begin_with(MESSY_ROLL);
     let send_form = |name: &str| {
@@ -111,10 +149,19 @@ fn a_visitor_who_skips_registering_and_sends_forms_without_a_code_is_elected() {
 #[test]
 fn the_tour_goes_on_if_a_visitor_registers_a_room_without_its_building() {
     let roll = SMALLEST_ROLL.replace("Flat,", "Building,Flat,").replace('\n', "\n1,");
-    let tour = begin_with(format!("{roll}402,Omar Haddad,70\n2,101,Ivy Chen,88\n").as_bytes());
+    let roll = format!("{roll}402,Omar Haddad,70\n2,101,Ivy Chen,88\n");
+    let tour = begin_with(roll.as_bytes());
     let visitor = tour.visitor();
-    tour.register(&json!({ "unit": { "room": "101" }, "name": "Hana Sato" }));
+    let mut claim = json!({ "unit": { "room": "101" }, "name": "Hana Sato", "way": "photo" });
 
+    let registration = tour.register(&claim);
+    tour.send_photo(&registration);
+    tour.advance_to("register");
+    assert_eq!(tour.stage(&registration), "rejected");
+
+    let tour = begin_with(roll.as_bytes());
+    claim["way"] = Value::Null;
+    tour.register(&claim);
     tour.advance_to("nominate");
     assert_eq!(tour.visitor()["name"], visitor["name"]);
 }

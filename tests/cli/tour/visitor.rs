@@ -11,6 +11,8 @@ use tempfile::TempDir;
 /// Twelve rows without ID or phone numbers, with a title, a total, a couple, a company and gaps.
 pub(super) const MESSY_ROLL: &[u8] = include_bytes!("../../data/tour-roll.csv");
 
+const PHOTO: &[u8] = include_bytes!("../../../src/cli/demo/id-card.png");
+
 pub(super) struct Tour {
     pub(super) child: Child,
     /// The place for temporary files.
@@ -117,16 +119,20 @@ impl Tour {
         self.send(path, Some(body), &[])
     }
 
-    /// Acts as the chair. `path` is relative to the poll.
-    pub(super) fn as_chair(&self, path: &str, body: Option<&Value>, etag: &str) -> Answer {
-        let session = self.post("demo/sessions", &json!({ "login": "zuzhang" })).ok();
+    /// `path` is relative to the community.
+    fn as_staff(&self, login: &str, path: &str, body: Option<&Value>, etag: &str) -> Answer {
+        let session = self.post("demo/sessions", &json!({ "login": login })).ok();
         let bearer = format!("Bearer {}", session["access_token"].as_str().unwrap());
 
-        let path =
-            format!("v1/communities/{}/polls/{}{path}", self.id("community"), self.id("poll"));
+        let path = format!("v1/communities/{}{path}", self.id("community"));
         let mut headers = vec![("Authorization", bearer.as_str())];
         headers.extend((!etag.is_empty()).then_some(("If-Match", etag)));
         self.send(&path, body, &headers)
+    }
+
+    /// Acts as the chair. `path` is relative to the poll.
+    pub(super) fn as_chair(&self, path: &str, body: Option<&Value>, etag: &str) -> Answer {
+        self.as_staff("zuzhang", &format!("/polls/{}{path}", self.id("poll")), body, etag)
     }
 
     pub(super) fn upload(&self, file: &[u8]) -> Answer {
@@ -168,12 +174,38 @@ impl Tour {
         assert_eq!([&report["position"], &report["failure"]], [&json!(position), &Value::Null]);
     }
 
-    pub(super) fn register(&self, changes: &Value) {
+    /// Files a claim, and returns the response.
+    pub(super) fn register(&self, changes: &Value) -> Value {
         let mut claim = self.visitor();
-        claim["basis"] = "certificate".into();
         claim.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
 
-        self.post(&format!("v1/public/communities/{}/claims", self.id("community")), &claim).ok();
+        self.post(&format!("v1/public/communities/{}/claims", self.id("community")), &claim).ok()
+    }
+
+    pub(super) fn send_photo(&self, registration: &Value) {
+        let number = registration["number"].as_str().unwrap();
+        let url = format!("{}/api/v1/public/claims/{number}/photo?consent=true", self.origin);
+        let key = registration["key"].as_str().unwrap();
+
+        let request = minreq::put(url).with_header("Yepiao-Secret", key).with_body(PHOTO);
+        read(&request.send().unwrap()).ok();
+    }
+
+    /// Acts as the tour's reviewer on the only claim in her queue.
+    pub(super) fn decide_photo(&self, decision: &str, body: &Value) {
+        let queue = self.as_staff("chengyuan2", "/claim-queue", None, "").ok();
+        assert_eq!(queue["in_review"]["count"], 1, "{queue}");
+
+        let claim = &queue["in_review"]["items"][0]["claim"];
+        let path = format!("/claims/{}/{decision}", claim["id"].as_str().unwrap());
+        self.as_staff("chengyuan2", &path, Some(body), &format!("\"{}\"", claim["version"])).ok();
+    }
+
+    /// Returns where a registration stands, as its owner sees it.
+    pub(super) fn stage(&self, registration: &Value) -> Value {
+        let path = format!("v1/public/claims/{}", registration["number"].as_str().unwrap());
+        let key = registration["key"].as_str().unwrap();
+        self.send(&path, None, &[("Yepiao-Secret", key)]).ok()["enrolment"]["stage"].take()
     }
 
     /// Runs `request`, and returns the code that it sends.

@@ -9,7 +9,7 @@ use yepiao_election::language::Text;
 use super::roll::Owner;
 use super::sample::Rival;
 use crate::cli::CommandError;
-use crate::cli::demo::paperwork::approve_registrations;
+use crate::cli::demo::paperwork::{approve_corrections, reject_as_unclear};
 use crate::cli::demo::people::{list, number, text};
 use crate::cli::demo::skip::neighbours::{complete_form, enter_nomination};
 use crate::cli::demo::stage::Stage;
@@ -26,31 +26,45 @@ pub(super) const NOT_ON_ROLL: Text = [
      that owner is already nominated.",
 ];
 
-/// Approves the visitor's registration. She needs SMS codes later, so if she has given no mobile
-/// number or has skipped the step, the tour registers `visitor` with an invented one.
+/// Puts the visitor on the roll with an invented mobile number, which a photo registration never
+/// does. She needs SMS codes for her nomination, and to vote on a phone that she has not registered.
+/// If she has skipped the step, the tour registers `visitor`.
 pub(super) fn register(stage: &Stage<'_>, visitor: &Owner) -> Result<(), CommandError> {
-    approve_registrations(stage)?;
+    approve_corrections(stage)?;
 
-    let chair = stage.chair()?;
-    let claims = format!("{}/claims", stage.community);
-    let confirmed = chair.all(&claims)?.into_iter().rfind(|row| text(row, "state") == "confirmed");
-
-    let (unit, name) = match confirmed {
-        None => (json!(visitor.unit), visitor.name.clone()),
-        Some(claim) => {
-            let details = chair.look(&format!("{claims}/{}", text(&claim, "id")))?.0;
-            let claimant = details.get("claimant").unwrap_or(&Value::Null);
-            if typed::mobile(&text(claimant, "phone")).is_some_and(|phone| phone.starts_with('1')) {
-                return Ok(());
-            }
-            (claim.get("unit").cloned().unwrap_or_default(), text(claimant, "name"))
-        }
+    let Some(path) = find_latest_claim(stage)? else {
+        return add_number(stage, &json!(visitor.unit), &visitor.name);
     };
+    let (details, _) = stage.chair()?.look(&path)?;
+    let claim = details.get("claim").unwrap_or(&Value::Null);
+    let claimant = details.get("claimant").unwrap_or(&Value::Null);
 
-    let claim = json!({ "unit": unit, "name": name, "phone": PHONE, "basis": "certificate" });
-    let public_claims = claims.replacen("api/v1/", "api/v1/public/", 1);
-    stage.client.post(&public_claims, &claim, None)?;
-    approve_registrations(stage)
+    let mobile = typed::mobile(&text(claimant, "phone"));
+    if details.get("enrolment").is_none() && mobile.is_some_and(|phone| phone.starts_with('1')) {
+        return Ok(());
+    }
+    add_number(stage, claim.get("unit").unwrap_or(&Value::Null), &text(claimant, "name"))?;
+
+    // If the colleagues could not find her flat, neither could she as the reviewer.
+    if text(claim, "state") == "open" && find_latest_claim(stage)?.as_ref() == Some(&path) {
+        reject_as_unclear(stage, &path)?;
+    }
+    Ok(())
+}
+
+/// Returns the path of the latest claim that is open or confirmed.
+fn find_latest_claim(stage: &Stage<'_>) -> Result<Option<String>, CommandError> {
+    let claims = format!("{}/claims", stage.community);
+    let stands = |claim: &Value| matches!(text(claim, "state").as_str(), "open" | "confirmed");
+
+    let latest = stage.chair()?.all(&claims)?.into_iter().rfind(stands);
+    Ok(latest.map(|claim| format!("{claims}/{}", text(&claim, "id"))))
+}
+
+fn add_number(stage: &Stage<'_>, unit: &Value, name: &str) -> Result<(), CommandError> {
+    let claim = json!({ "unit": unit, "name": name, "phone": PHONE });
+    stage.client.post(&stage.public_claims(), &claim, None)?;
+    approve_corrections(stage)
 }
 
 /// Lists the nominations and the forms without a code that are in review, with their versions.

@@ -7,6 +7,7 @@ use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::owners::claims;
 use yepiao_flows::upkeep::demo::{self, TourStage};
+use yepiao_flows::voting::enrolments::standing::{self, Stage};
 use yepiao_flows::voting::{nominations, polls};
 use yepiao_flows::{Context, Error, Result, ResultExt as _};
 use yepiao_store::ids::{CommunityId, PollId};
@@ -26,6 +27,8 @@ pub(super) enum Position {
     ChooseFlat,
     Register,
     Registered,
+    /// Her photo is in the queue, and she reviews it as a member.
+    Approve,
     Nominate,
     Nominated,
     Review,
@@ -70,7 +73,8 @@ pub(super) struct ElectionReport {
 }
 
 struct Submissions {
-    has_open_claim: bool,
+    /// Where her claims alone would put her.
+    after_claims: Position,
     /// The visitor's latest confirmed claim.
     registration: Option<Claim>,
     /// The visitor's nominations and forms.
@@ -136,13 +140,33 @@ fn locate_before_publishing(election: &Election, submissions: &Submissions) -> P
         Position::Review
     } else if submissions.nominations.iter().any(is_standing) {
         Position::Nominated
-    } else if submissions.has_open_claim {
-        Position::Registered
-    } else if submissions.registration.is_some() {
-        Position::Nominate
     } else {
-        Position::Register
+        submissions.after_claims
     }
+}
+
+/// `claims` are oldest first. The tour follows each of the visitor's with one that adds her number.
+fn locate_by_claims(ctx: &mut Context<'_>, claims: &[Claim]) -> Result<Position> {
+    let mut position = Position::Register;
+    let mut stage = None;
+
+    for claim in claims.iter().filter(|claim| claim.state != ClaimStatus::Withdrawn) {
+        let standing = standing::load(ctx, claim)?;
+        if standing.enrolment.way.is_some() {
+            stage = Some(standing.stage());
+            position = Position::Registered;
+        } else if claim.state == ClaimStatus::Open {
+            return Ok(Position::Registered);
+        } else if claim.state == ClaimStatus::Confirmed {
+            position = Position::Nominate;
+        }
+    }
+
+    Ok(match (stage, position) {
+        (Some(Stage::NeedsPhoto | Stage::Rejected), _) => Position::Register,
+        (Some(Stage::InReview), Position::Nominate) => Position::Approve,
+        _ => position,
+    })
 }
 
 const fn is_standing(row: &Nomination) -> bool {
@@ -160,7 +184,7 @@ fn load_submissions(ctx: &mut Context<'_>, election: &Election) -> Result<Submis
     nominations.extend(nomination::page_forms(ctx.conn, &poll, "", i64::MAX)?);
 
     Ok(Submissions {
-        has_open_claim: claims.iter().any(|claim| claim.state == ClaimStatus::Open),
+        after_claims: locate_by_claims(ctx, &claims)?,
         registration: claims.into_iter().rfind(|claim| claim.state == ClaimStatus::Confirmed),
         nominations,
         rivals,

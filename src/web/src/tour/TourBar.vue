@@ -25,7 +25,7 @@ const position = computed(() => tour.report?.position);
 const meaning = computed(() => position.value && MEANINGS[position.value]);
 const isCounting = computed(() => position.value === 'voted' && tour.report?.is_busy === true);
 const current = computed(() => (isCounting.value ? STEPS.length - 1 : (meaning.value?.step ?? 0)));
-const step = computed(() => STEPS[current.value]);
+const part = computed(() => meaning.value?.part ?? STEPS[current.value]);
 
 const neighbours = computed(() => {
   const turnout = tour.report?.election?.neighbours;
@@ -38,13 +38,15 @@ const isOnTrack = computed(() => {
   if (isFrontPage || tourPage.leadsOn) return true;
   if (!election || meaning.value?.work) return false;
 
-  return step.value?.screens(election).test(location.pathname + location.hash) === true;
+  return part.value?.screens(election).test(location.pathname + location.hash) === true;
 });
 
 // The console has no receipt whose button could lead on.
 watch(position, (now, before) => {
-  const hasDecided = before === 'review' && now !== undefined && MEANINGS[now].work !== undefined;
-  if (hasDecided && location.pathname === '/desk') location.assign(CONTINUE_TOUR);
+  if (!now || location.pathname !== '/desk') return;
+
+  const hasDecided = before === 'approve' || (before === 'review' && MEANINGS[now].work !== undefined);
+  if (hasDecided && !action.waiting) location.assign(CONTINUE_TOUR);
 });
 </script>
 
@@ -59,7 +61,7 @@ watch(position, (now, before) => {
   >
     <span v-if="tourPage.isGuest" class="grow">{{ t(tourPage.leadsOn ? TEXTS.practice : TEXTS.codeOnComputer) }}</span>
     <span v-else-if="tour.hasEnded" class="grow" role="status">{{ t(TEXTS.ended) }}</span>
-    <template v-else-if="meaning && step">
+    <template v-else-if="meaning && part">
       <ol>
         <li
           v-for="({ name }, index) in STEPS"
@@ -82,7 +84,7 @@ watch(position, (now, before) => {
         <progress id="tour-turnout" :value="neighbours.voted" :max="neighbours.expected" />
       </p>
       <p v-else-if="isOnTrack" class="tour-status tour-role">
-        {{ t(TEXTS.youAre) }}<b>{{ t(step.youAre) }}</b>
+        {{ t(TEXTS.youAre) }}<b>{{ t(part.youAre) }}</b>
       </p>
       <a v-else class="tour-status tour-back" :href="CONTINUE_TOUR">
         <span>

@@ -16,7 +16,7 @@ function run(work: () => Promise<void>): void {
   void work();
 }
 
-const openConsole = (): Promise<void> => act(TEXTS.chairSees, () => enterConsole(''));
+const openConsole = (): Promise<void> => act(TEXTS.chairSees, () => enterConsole('chair', ''));
 </script>
 
 <template>

@@ -6,8 +6,8 @@ import type { Bilingual } from '../i18n/text.ts';
 import { order } from './report.ts';
 import { TEXTS } from './words.ts';
 
-/** The chair's login (`src/cli/demo/people.rs`). */
-const CHAIR = 'zuzhang';
+/** The staff's logins (`src/cli/demo/people.rs`). The reviewer is the member who handles no slips. */
+const LOGINS = { chair: 'zuzhang', reviewer: 'chengyuan2' };
 
 export const action = shallowReactive<{ waiting: Bilingual | undefined; problem: string }>({
   waiting: undefined,
@@ -49,8 +49,8 @@ export async function act(
 }
 
 /** Signs in on each visit, because skipping ahead ends sessions. Returns the screen's address. */
-export async function enterConsole(screen: string): Promise<string> {
-  await signInAs(CHAIR);
+export async function enterConsole(role: keyof typeof LOGINS, screen: string): Promise<string> {
+  await signInAs(LOGINS[role]);
   return `/desk#/${screen}`;
 }
 

@@ -12,6 +12,7 @@ export type Position =
   | 'choose_flat'
   | 'register'
   | 'registered'
+  | 'approve'
   | 'nominate'
   | 'nominated'
   | 'review'

@@ -2,14 +2,18 @@
 import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { Election, Position } from './report.ts';
 
-export interface Step {
+/** Whom the visitor plays, and where. */
+interface Part {
+  /** Completes "You are". */
+  readonly youAre: Bilingual;
+  /** Matches the path and fragment of her screens. */
+  readonly screens: (election: Election) => RegExp;
+}
+
+export interface Step extends Part {
   readonly name: Bilingual;
   readonly title: Bilingual;
   readonly role: Bilingual;
-  /** Completes "You are". */
-  readonly youAre: Bilingual;
-  /** Matches the path and fragment of the step's screens. */
-  readonly screens: (election: Election) => RegExp;
 }
 
 const OWNER = { role: bilingual('业主', 'Owner'), youAre: bilingual('业主', 'an owner') };
@@ -58,6 +62,8 @@ export interface Meaning {
   readonly action: Bilingual;
   /** What the simulated people do first, if they have work to do. */
   readonly work?: Bilingual;
+  /** Her part, if it is not the step's. */
+  readonly part?: Part;
 }
 
 const BEGIN = {
@@ -77,8 +83,17 @@ export const MEANINGS: Readonly<Record<Position, Meaning>> = {
   registered: {
     step: 0,
     heading: bilingual('登记收到了', 'Your registration has arrived'),
-    action: bilingual('去报名参选', 'Nominate yourself'),
-    work: bilingual('筹备组正在审核您的登记……', 'The staff are approving your registration…'),
+    action: bilingual('继续试用', 'Continue the tour'),
+    work: bilingual('筹备组正在处理您的登记……', 'The staff are handling your registration…'),
+  },
+  approve: {
+    step: 0,
+    heading: bilingual('您的照片在等人核对', 'Your photo is waiting for a reviewer'),
+    action: bilingual('去核对', 'Review it'),
+    part: {
+      youAre: bilingual('核对人', 'the reviewer'),
+      screens: ({ community }) => new RegExp(`^/desk#/c/${community}/claims`),
+    },
   },
   nominate: {
     step: 1,

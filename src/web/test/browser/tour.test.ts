@@ -9,7 +9,8 @@ import { PATIENTLY, Tourist } from './tourist.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 360, height: 640 };
-const MAX_ACTIONS = 25;
+const MAX_ACTIONS = 21;
+const APPROVE = /通过，看下一份|Approve and continue/;
 const MESSY_ROLL = fileURLToPath(new URL('../../../../tests/data/tour-roll.csv', import.meta.url));
 
 /** Takes the tour's steps, and checks each screen that it waits for. */
@@ -41,9 +42,19 @@ class Visitor extends Tourist {
   }
 
   async register(): Promise<void> {
-    await this.see(/请核对|Check your/, 'register');
+    await this.see(/字都看得清吗|Can you read/, 'register');
+    // Nothing invites her to send a real document.
+    await expect(this.page.locator('input[type=file]')).toHaveCount(0);
+
+    await this.click(this.page.getByRole('checkbox'));
     await this.goOn();
     await this.see(/登记收到了|Registration received/, 'registered');
+  }
+
+  async approve(): Promise<void> {
+    await expect(this.page.getByRole('button', { name: APPROVE })).toBeEnabled(PATIENTLY);
+    await this.see(APPROVE, 'approve');
+    await this.press(APPROVE);
   }
 
   async nominate(): Promise<void> {
@@ -66,6 +77,7 @@ class Visitor extends Tourist {
   async standForElection(): Promise<void> {
     await this.register();
     await this.goOn();
+    await this.approve();
     await this.nominate();
     await this.goOn();
     await this.publish();
@@ -73,17 +85,18 @@ class Visitor extends Tourist {
 
   async voteHere(name: string): Promise<void> {
     await this.follow(/在这里投票|Vote in this browser/);
-    await this.enterSmsCode();
+    await this.see(/马晓燕|Ma Xiaoyan/, 'whose');
+    await this.goOn();
     await this.chooseWithOthers(name);
     await this.cast();
     await this.see(/开票，去核验|Count and verify/, 'voted');
   }
 
-  async expectVerifiedWin(name: string): Promise<void> {
+  async expectVerifiedWin(name: string, maxActions = MAX_ACTIONS): Promise<void> {
     await this.see(/核验通过|The tally is verified/, 'verified');
     await expect(this.page.locator('.tour-verdict')).toContainText(new RegExp(`${name}(?:当选| is elected)`));
     await expect(this.page.getByText(/您的票已计入|Your ballot is counted/)).toBeInViewport();
-    expect(this.clicks).toBeLessThanOrEqual(MAX_ACTIONS);
+    expect(this.clicks).toBeLessThanOrEqual(maxActions);
     expect([...this.warnings]).toEqual([]);
 
     await this.page.getByRole('button', { name: /看核验报告|See the report/ }).click();
@@ -191,7 +204,8 @@ test('elects the visitor with her own messy spreadsheet, while her phone can onl
   // The laptop notices the phone's vote by itself.
   await visitor.press(/开票，去核验/);
   visitor.clicks += voter.clicks;
-  await visitor.expectVerifiedWin('王强');
+  // The files cost four more actions. The SMS code costs two, because this phone is not the one that she registered.
+  await visitor.expectVerifiedWin('王强', MAX_ACTIONS + 4 + 2);
 
   await test.step('the browser forgets the tour when it ends, but keeps a real receipt', async () => {
     const poll = new URL(page.url()).searchParams.get('poll') ?? '';
@@ -223,8 +237,17 @@ test('leads on after detours, reloads and a rejection, and asks before starting 
     await visitor.see(/打开组长的工作台/, 'menu');
     await visitor.press(/打开组长的工作台/);
     await page.waitForURL(/\/desk/);
-    await visitor.see(/去报名参选/, 'console');
-    await visitor.follow(/去报名参选/);
+    await visitor.see(/继续试用/, 'console');
+    await visitor.follow(/继续试用/);
+  });
+
+  await test.step('return the photo, and approve its retake', async () => {
+    await visitor.press(/^看不清/);
+    await visitor.see(/请重拍一张/, 'retake');
+    await visitor.press(/用示例照片/);
+    await visitor.register();
+    await visitor.goOn();
+    await visitor.approve();
     await visitor.nominate();
     await visitor.goOn();
   });
@@ -257,10 +280,6 @@ test('leads on after detours, reloads and a rejection, and asks before starting 
     await visitor.see(/没有人会上门/, 'paper');
     await expect(page.getByText('请给我家送纸质选票')).toHaveCount(0);
 
-    await visitor.goOn();
-    await visitor.goOn();
-    await page.getByRole('button', { name: '帮我填上' }).waitFor();
-    await expect(page.getByText('请工作人员看证件')).toHaveCount(0);
     await page.goto(`${tour.origin}/`);
   });
 
@@ -280,8 +299,8 @@ test('leads on after detours, reloads and a rejection, and asks before starting 
 
   await test.step('start over from a form that holds a photo', async () => {
     await visitor.press(/用 60 户示例开始/);
-    await visitor.see(/1 张照片/, 'register');
-    expect(await countHeldPhotos(page)).toBe(1);
+    await visitor.see(/字都看得清吗/, 'register');
+    await expect.poll(() => countHeldPhotos(page)).toBe(1);
 
     await visitor.press(/更多/);
     await visitor.press(/^重新开始/);
@@ -298,6 +317,7 @@ test('leads on in a second tab, and through a public draw', async ({ browser }) 
   await first.press(/用 60 户示例开始/);
   await first.register();
   await first.goOn();
+  await first.approve();
   await first.see(/我承诺/, 'nominate');
 
   const second = new Visitor(await context.newPage(), 'second-tab');
@@ -319,9 +339,12 @@ test('leads on in a second tab, and through a public draw', async ({ browser }) 
   });
 
   await test.step('a new tab shows the code that another tab has asked for', async () => {
+    // Without its cookies, the browser is no longer registered.
+    await context.clearCookies();
     await second.follow(/在这里投票/);
     await second.goOn();
     const code = await second.page.locator('.demo-sms b').innerText();
+    await expect(second.page.getByText('请工作人员看证件')).toHaveCount(0);
 
     const third = await context.newPage();
     await third.goto(`${tour.origin}/`);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The visitor's slip. If she scans it with her phone, this page stands in for that phone's SMS. */
+/** The visitor's slip. If she scans it with another phone, this page stands in for that phone's SMS. */
 import { ArrowRight, FastForward, MessageSquareText, Wifi } from 'lucide';
 import { onBeforeUnmount, shallowRef } from 'vue';
 import { translateFlat } from '../../base/flat-label.ts';

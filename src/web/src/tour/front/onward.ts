@@ -2,20 +2,17 @@
 import { fetchJson } from '../../base/api.ts';
 import { fetchDemo } from '../../base/demo.ts';
 import { saveIdentity } from '../../base/identity/identity.ts';
+import { listRegistrations } from '../../base/identity/registrations.ts';
 import { useSession } from '../../base/identity/session.ts';
 import { forgetSms, loadSms } from '../../demo/sms.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { suggestClaim } from '../../public/claims/draft.ts';
 import type { Answers } from '../../public/nominations/answers.ts';
 import { suggestNomination } from '../../public/nominations/draft.ts';
 import { act, enterConsole } from '../actions.ts';
-import certificate from '../pictures/certificate.svg?inline';
 import portrait from '../pictures/portrait.svg?inline';
 import { order, waitUntilIdle, type Election, type Order, type Report } from '../report.ts';
 import { MEANINGS } from '../steps.ts';
 
-/** An invented number. The tour sends no SMS. */
-const PHONE = '19900010501';
 /** The server makes an owner wait a minute between two codes. */
 const CODE_WAIT_SECONDS = 61;
 const SMS_ATTEMPTS = 50;
@@ -40,15 +37,15 @@ async function drawPhoto(url: string): Promise<Blob | undefined> {
   return new Promise((resolve) => canvas.toBlob((blob) => resolve(blob ?? undefined)));
 }
 
-async function prepareRegistration({ community, visitor }: Election, isSample: boolean): Promise<string> {
-  const page = `/e/${community}`;
-  const photo = isSample ? await drawPhoto(certificate) : undefined;
+/** Takes the form's first step for the visitor, so that it opens with the sample photo. */
+async function prepareRegistration({ community, visitor }: Election): Promise<string> {
+  if ((await listRegistrations(community)).length === 0)
+    await fetchJson(`communities/${community}/claims`, { body: { ...visitor, way: 'photo' }, withCookies: true });
 
-  await suggestClaim(page, { ...visitor, phone: PHONE, basis: 'certificate' }, photo ? [photo] : []);
-  return `${page}#/register`;
+  return `/e/${community}#/register`;
 }
 
-/** Enters the SMS code for the visitor. She tries that herself when she votes. */
+/** Enters the SMS code for the visitor, because a photo alone does not sign her in. */
 async function signIn({ community, visitor }: Election): Promise<void> {
   const session = useSession(community);
   const owner = await session.findOwner();
@@ -99,9 +96,10 @@ async function prepareNomination(election: Election, isSample: boolean): Promise
 async function prepareScreen({ position, election, is_private: isPrivate }: Report): Promise<string | undefined> {
   if (!election) return undefined;
 
-  if (position === 'register') return prepareRegistration(election, !isPrivate);
+  if (position === 'register') return prepareRegistration(election);
+  if (position === 'approve') return enterConsole('reviewer', `c/${election.community}/claims`);
   if (position === 'nominate') return prepareNomination(election, !isPrivate);
-  if (position === 'review') return enterConsole(`c/${election.community}/p/${election.poll}/candidates`);
+  if (position === 'review') return enterConsole('chair', `c/${election.community}/p/${election.poll}/candidates`);
   return position === 'verify' ? `/verify?poll=${election.poll}` : undefined;
 }
 

@@ -44,8 +44,8 @@ export const TEXTS = {
 
   daysLater: (days: number) => bilingual(`${days} 天以后`, days === 1 ? 'One day later' : `${days} days later`),
   scanOrVote: bilingual(
-    '用连着同一个 Wi-Fi 的手机扫码，或者就在这里投。',
-    'Scan it with a phone on the same Wi-Fi, or vote here.',
+    '就在这里投，或者用连着同一个 Wi-Fi 的手机扫码。没登记过的手机要填验证码。',
+    'Vote here, or scan it with a phone on the same Wi-Fi. A phone that you have not registered asks for an SMS code.',
   ),
   voteHereOnly: bilingual('二维码里就是您家选票的链接。', 'Its QR code links to your ballot.'),
   voteHere: bilingual('在这里投票', 'Vote in this browser'),
