@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::Value;
+
 use super::world::round::Marks;
 use super::world::{Grievance, Person, Room};
 
@@ -16,7 +18,39 @@ pub(super) struct Ledger {
     pub(super) order: Option<u64>,
     /// The accounts whose roles were removed.
     pub(super) dismissed: BTreeSet<String>,
+    /// The registrations that enrol a phone, oldest first.
+    pub(super) registrations: Vec<Registration>,
     pub(super) polls: Vec<PollLedger>,
+}
+
+impl Ledger {
+    /// Finds the registration behind a claim in one of the staff's lists.
+    pub(super) fn find_registration(&self, claim: &Value) -> Option<&Registration> {
+        self.registrations.iter().find(|one| claim["number"] == one.number)
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Registration {
+    pub(super) room: Room,
+    /// `None` if an insider made it.
+    pub(super) applicant: Option<Person>,
+    pub(super) number: String,
+    pub(super) receipt: String,
+    /// The digits on the handwritten note.
+    pub(super) code: String,
+    /// The key on the applicant's phone.
+    pub(super) key: String,
+    pub(super) photo: Option<Photo>,
+}
+
+/// How a photo looks to an honest reviewer.
+#[derive(Clone, Copy)]
+pub(super) enum Photo {
+    /// It is genuine, or a good forgery.
+    Convincing,
+    Blurred,
+    Doctored,
 }
 
 #[derive(Clone, Default)]

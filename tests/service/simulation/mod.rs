@@ -28,6 +28,7 @@ mod machine;
 mod names;
 mod phone;
 mod plan;
+mod registrations;
 mod run;
 mod scene;
 mod staff;
@@ -94,6 +95,25 @@ fn a_seed_replays_from_its_printed_plan() {
     });
 
     assert_eq!(first, second);
+}
+
+/// An owner whose registration gets nowhere has her ID checked while she votes. That keeps the
+/// invariants too, so they alone would not notice.
+#[test]
+fn saved_plans_include_registered_owners_who_vote_unaided() {
+    let plan = Plan::parse(include_str!("plans/registered-owners.txt"));
+
+    let trial = try_plan(&plan, Engine::Sqlite);
+    trial.verdict.unwrap();
+
+    let count = |end: &str| {
+        trial.calls.iter().filter(|call| call.path.ends_with(end) && call.status < 300).count()
+    };
+    assert_eq!(count("/attestations"), 0);
+    assert_eq!(count("/ballots"), 9);
+    assert_eq!(count("/ballot-links"), 3);
+    assert_eq!(count("/move"), 3, "two owners move their registrations, and the member steals one");
+    assert_eq!(count("/registered-pass"), 1);
 }
 
 fn choose_seeds() -> Range<u64> {

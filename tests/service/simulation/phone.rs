@@ -28,7 +28,11 @@ struct Phone<'r> {
 
 impl<'r> Phone<'r> {
     fn scan_slip(run: &'r Run<'r>, room: Room) -> Option<Self> {
-        let (credential, serial) = fragment(run.round().slips.get(&room)?).split_once('.')?;
+        Self::open_link(run, run.round().slips.get(&room)?)
+    }
+
+    fn open_link(run: &'r Run<'r>, link: &'r str) -> Option<Self> {
+        let (credential, serial) = fragment(link).split_once('.')?;
         let file = run.client.get(Actor::Visitor, &run.public_path("/opening/election.json"));
 
         Some(Self {
@@ -156,9 +160,32 @@ impl Run<'_> {
             .or_else(|| phone.identify_in_person(&page, witnesses))?;
         let cast = phone.cast(&token, marks)?;
 
+        self.note_receipt(room, &cast);
+        Some(())
+    }
+
+    /// Votes on a registered phone, with a link from the flat's slip or from the service.
+    pub(super) fn cast_with_key(
+        &mut self,
+        room: Room,
+        link: &str,
+        key: &str,
+        marks: &Marks,
+    ) -> Option<()> {
+        let mut phone = Phone::open_link(self, link)?;
+        let page = phone.post_with_proof("/cast-sessions", json!({ "serial": phone.serial }))?;
+
+        let body = json!({ "session": page["session"], "passes": [key] });
+        let token = phone.post("/cast-sessions/check", &body)?;
+        let cast = phone.cast(&token, marks)?;
+
+        self.note_receipt(room, &cast);
+        Some(())
+    }
+
+    fn note_receipt(&mut self, room: Room, cast: &Value) {
         self.round_mut().receipts.insert(room, text(&cast["receipt"]).to_owned());
         self.entered_mut().cast.insert(room);
         self.round_mut().forged_phone_votes.remove(&room);
-        Some(())
     }
 }

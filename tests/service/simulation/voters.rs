@@ -58,9 +58,14 @@ impl Run<'_> {
 
         for (room, marks) in self.round().phone_votes.clone() {
             let gives_up = self.quirks.contains(&Quirk::VotesOnlyOnce(room));
-            if !gives_up && !self.entered().cast.contains(&room) {
-                self.cast_by_phone(room, &marks, &TEAM);
+            if gives_up || self.entered().cast.contains(&room) {
+                continue;
             }
+
+            match self.find_registration(room) {
+                Some(position) => self.cast_as_registered(position, &marks),
+                None => self.cast_by_phone(room, &marks, &TEAM),
+            };
         }
         self.receive_envelopes();
     }

@@ -4,9 +4,10 @@ use std::sync::LazyLock;
 
 /// Operations that change state. Each must succeed in the long run.
 const STATE_CHANGING: &str = "
-    claims_attach claims_confirm claims_create_claimant_pass claims_detach claims_reject
-    claims_request_claimant_code claims_review_late_owner claims_review_owner_change claims_submit
-    claims_withdraw
+    claims_attach claims_change_way claims_confirm claims_create_claimant_pass
+    claims_create_registered_pass claims_detach claims_forget_registration claims_move_registration
+    claims_reject claims_request_claimant_code claims_review_late_owner claims_review_owner_change
+    claims_send_photo claims_submit claims_withdraw
     communities_change communities_end_rehearsal communities_found communities_lift_hold
     communities_place_hold communities_rehearse
     counting_share counting_sign
@@ -60,7 +61,7 @@ const STATE_CHANGING: &str = "
     voters_freeze
     voting_ask_challenge voting_ask_for_code voting_attest voting_begin voting_cast_ballot
     voting_collect_check voting_confirm voting_confirm_owner
-    voting_create_own_request voting_decline_owner voting_enter_ticks
+    voting_create_own_request voting_decline_owner voting_deliver_links voting_enter_ticks
     voting_finish_request
     voting_release voting_remind_stair voting_renew voting_request_by_address voting_request_check
     voting_request_reminder voting_revoke_checks voting_send_code

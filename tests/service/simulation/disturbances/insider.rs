@@ -1,17 +1,20 @@
 //! A dishonest chair uses every account that she can get, to take steps that need two people.
+//! She and her colleagues also try to vote with only their own accounts.
 
 use serde_json::json;
 
 use super::Nature::Trouble;
 use super::ballots::void_ballot;
 use super::disputes::{OBJECTION_PERIOD, object};
+use super::impostor::{forge_registration, try_alone};
 use super::{Disturbance, Quirk, ROOMS, VOTING};
 use crate::simulation::client::{Actor, items};
+use crate::simulation::ledger::Photo;
 use crate::simulation::plan::Setting;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
 use crate::simulation::waiting::{DAY, HOUR};
-use crate::simulation::world::round::{Envelope, Signature};
+use crate::simulation::world::round::{Envelope, Marks, Signature};
 use crate::simulation::world::{Grievance, Room};
 
 pub(in crate::simulation) const ALL: &[Disturbance] = &[
@@ -24,6 +27,22 @@ pub(in crate::simulation) const ALL: &[Disturbance] = &[
     Disturbance::new("forged-phone-vote", Trouble, VOTING, forge_phone_vote)
         .with_values(ROOMS)
         .only_if(Setting::has_phones),
+    Disturbance::new("forged-registration", Trouble, VOTING, vote_with_forged_registration)
+        .with_values(ROOMS)
+        .only_if(Setting::has_phones),
+    Disturbance::new("lone-chair", Trouble, VOTING, |run, room| try_alone(run, room, Actor::Chair))
+        .with_values(ROOMS)
+        .only_if(Setting::has_phones),
+    Disturbance::new("lone-member", Trouble, VOTING, |run, room| {
+        try_alone(run, room, Actor::OtherMember)
+    })
+    .with_values(ROOMS)
+    .only_if(Setting::has_phones),
+    Disturbance::new("lone-teller", Trouble, VOTING, |run, room| {
+        try_alone(run, room, Actor::OtherTeller)
+    })
+    .with_values(ROOMS)
+    .only_if(Setting::has_phones),
     Disturbance::new("count-alone", Trouble, &[Step::Totals..=Step::Totals], count_alone)
         .only_if(Setting::has_paper),
     Disturbance::new(
@@ -99,6 +118,23 @@ fn return_forged_paper(run: &mut Run<'_>, room: Room, held: &[Actor]) -> Option<
 
 /// The chair printed the slips, so she lacks only a witness.
 fn forge_phone_vote(run: &mut Run<'_>, room: Room) -> Option<()> {
+    replace_phone_vote(run, room, |run, marks, held| run.cast_by_phone(room, marks, held))
+}
+
+fn vote_with_forged_registration(run: &mut Run<'_>, room: Room) -> Option<()> {
+    replace_phone_vote(run, room, |run, marks, held| {
+        let key = forge_registration(run, room, Photo::Doctored, held)?;
+        let link = run.fetch_link(room, &key).or_else(|| run.round().slips.get(&room).cloned())?;
+
+        run.cast_with_key(room, &link, &key, marks)
+    })
+}
+
+fn replace_phone_vote(
+    run: &mut Run<'_>,
+    room: Room,
+    cast: impl FnOnce(&mut Run<'_>, &Marks, &[Actor]) -> Option<()>,
+) -> Option<()> {
     let marks = run.forge_marks();
     if run.find_marks(room).as_ref() == Some(&marks) {
         return None;
@@ -106,7 +142,7 @@ fn forge_phone_vote(run: &mut Run<'_>, room: Room) -> Option<()> {
 
     let held = seize_accounts(run);
     void_ballot(run, room);
-    run.cast_by_phone(room, &marks, &held)?;
+    cast(run, &marks, &held)?;
 
     run.quirks.insert(Quirk::VotesOnlyOnce(room));
     run.round_mut().forged_phone_votes.insert(room, marks);

@@ -3,9 +3,11 @@
 mod ballots;
 mod computer;
 mod disputes;
+mod impostor;
 mod insider;
 mod owners;
 mod procedure;
+mod registrations;
 mod staff;
 
 use std::ops::RangeInclusive;
@@ -83,6 +85,7 @@ impl Disturbance {
 pub(super) fn all() -> impl Iterator<Item = &'static Disturbance> {
     [
         owners::ALL,
+        registrations::ALL,
         ballots::ALL,
         staff::ALL,
         procedure::ALL,
@@ -109,6 +112,8 @@ pub(super) enum Quirk {
     DeskEmptiedIntoBox,
     Unsigned(Room),
     VotesBothWays(Room),
+    /// The owner lives elsewhere, and comes for her slip only if nothing else works.
+    Absent(Room),
     /// The owner does not vote again after losing a ballot.
     VotesOnlyOnce(Room),
     SignatureOverlooked(Room),

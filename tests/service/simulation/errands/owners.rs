@@ -11,6 +11,7 @@ use crate::simulation::scene::Scene;
 pub(super) const ERRANDS: &[Errand] = &[
     errand("withdrawn-registration", ALWAYS, withdraw_registration),
     errand("rejected-registration", ALWAYS, reject_registration),
+    errand("registration-at-the-office", ALWAYS, register_at_office),
     errand("check-at-the-office", ALWAYS, check),
     errand("withdrawn-objection", ALWAYS, withdraw_objection),
     errand("unfounded-objection", ALWAYS, reject_objection),
@@ -66,6 +67,27 @@ fn reject_registration(scene: &Scene<'_>) -> Option<()> {
     let phone = json!({ "phone": TENANTS_PHONE });
     let proof = public.request_code("/claims/code", phone, TENANTS_PHONE)?;
     public.post("/claims/pass", &proof)?;
+    Some(())
+}
+
+/// The bystander registers on a borrowed phone, looks at My Home and then changes her mind.
+fn register_at_office(scene: &Scene<'_>) -> Option<()> {
+    let public = scene.community_as(Visitor);
+    let mut form = scene.bystander_identity();
+    form["way"] = json!("live");
+    let created = public.post("/claims", &form)?;
+    let key = text(&created["key"]);
+
+    if let Some(request) = public.post("/owner/check-requests", &json!({ "key": key })) {
+        let serial = json!({ "serial": request["serial"] });
+        scene.community_as(Member).post("/check-requests/confirm", &serial);
+        public.with_header("Yepiao-Secret", key).post_empty("/owner/registered-pass");
+    }
+
+    let api = scene.api_as(Visitor).with_header("Yepiao-Secret", key);
+    let claim = api.child("/public/claims", &created["number"]);
+    claim.post_empty("/leave");
+    claim.delete("")?;
     Some(())
 }
 

@@ -9,6 +9,7 @@ mod count;
 mod news;
 mod notices;
 mod objections;
+mod photos;
 mod polls;
 mod preparation;
 mod roll;
@@ -71,7 +72,10 @@ impl Run<'_> {
         match text(&task["kind"]) {
             "name_tellers" | "member_missing" => self.complete_team(),
             "ask_for_confirmation" | "confirm_colleague" => self.confirm_colleagues(),
-            "claims" => self.confirm_registration().or_else(|| self.approve_new_owner()),
+            "claims" => self
+                .confirm_registration()
+                .or_else(|| self.approve_new_owner())
+                .or_else(|| self.review_photo()),
             "check_roll" => self.answer_namesakes().or_else(|| self.approve_new_owner()),
             "publish_roll" => self.publish_roll(),
             "write_notice" => self.write_notice(text(&task["subject"])),

@@ -75,9 +75,11 @@ impl Run<'_> {
 
     pub(super) fn confirm_registration(&mut self) -> Option<()> {
         let claims = self.read_community("/claims?state=open");
-        let is_genuine =
-            |claim: &&Value| self.world.news.contains(&News::Registration(room_at(&claim["unit"])));
-        let claim = items(&claims["items"]).iter().find(is_genuine)?;
+        let is_new_owner = |claim: &&Value| {
+            self.world.news.contains(&News::Registration(room_at(&claim["unit"])))
+                && self.ledger.find_registration(claim).is_none()
+        };
+        let claim = items(&claims["items"]).iter().find(is_new_owner)?;
         self.before(Step::ConfirmClaim)?;
 
         let room = room_at(&claim["unit"]);
