@@ -83,7 +83,7 @@ async function openRemote(): Promise<void> {
       <div class="steps" aria-hidden="true"><b v-for="number in state.asks.length" :key="number" :class="{ solid: number <= reached }" /></div>
     </template>
     <main ref="main">
-      <DenialScreen v-if="state.aside === 'denial'" />
+      <DenialScreen v-if="state.aside === 'denial' || state.aside === 'notMe'" :is-about-approval="state.aside === 'notMe'" />
       <AsideScreen v-else-if="state.aside" :aside="state.aside" />
       <component :is="remote" v-else-if="state.screen === 'remote'" />
       <WhoseScreen v-else-if="state.screen === 'whose'" />

@@ -6,6 +6,7 @@
 import type { Cast } from '../crypto/ballot/seal.ts';
 import { forget, remember, remembered } from '../base/memory.ts';
 import type { Choice } from './asks.ts';
+import type { Approval } from './owners.ts';
 import type { Slip } from './slip.ts';
 
 /** Where a real-name service looks at the voter, and the session that it confirms. */
@@ -36,6 +37,8 @@ export interface Kept {
   readonly flat?: Flat | undefined;
   /** A session in which the voter was recognised. */
   readonly session?: string;
+  /** Present if an approval of this phone confirmed that session. */
+  readonly approval?: Approval | undefined;
   /** A session that waits for a real-name service. */
   readonly referred?: Referred;
   readonly sent?: SentCode;

@@ -5,26 +5,24 @@ const LOADERS = {
   aside: () => import('./parts/AsideScreen.vue'),
   check: () => import('./parts/CheckScreen.vue'),
   denial: () => import('./parts/DenialScreen.vue'),
-  earlyCheck: () => import('./parts/EarlyCheck.vue'),
-  newOwner: () => import('../base/identity/check/NewOwnerLink.vue'),
+  newOwner: () => import('./parts/NewOwnerLink.vue'),
   official: () => import('./parts/OfficialPart.vue'),
   otherWays: () => import('../base/identity/OtherWays.vue'),
   receipt: () => import('./parts/ReceiptPicture.vue'),
   reminder: () => import('./parts/ReminderPart.vue'),
-  unchecked: () => import('./parts/UncheckedPart.vue'),
+  standing: () => import('./parts/StandingPart.vue'),
   witnessNames: () => import('./parts/WitnessNames.vue'),
 };
 
 export const AsideScreen = defineAsyncComponent(LOADERS.aside);
 export const CheckScreen = defineAsyncComponent(LOADERS.check);
 export const DenialScreen = defineAsyncComponent(LOADERS.denial);
-export const EarlyCheck = defineAsyncComponent(LOADERS.earlyCheck);
 export const NewOwnerLink = defineAsyncComponent(LOADERS.newOwner);
 export const OfficialPart = defineAsyncComponent(LOADERS.official);
 export const OtherWays = defineAsyncComponent(LOADERS.otherWays);
 export const ReceiptPicture = defineAsyncComponent(LOADERS.receipt);
 export const ReminderPart = defineAsyncComponent(LOADERS.reminder);
-export const UncheckedPart = defineAsyncComponent(LOADERS.unchecked);
+export const StandingPart = defineAsyncComponent(LOADERS.standing);
 export const WitnessNames = defineAsyncComponent(LOADERS.witnessNames);
 
 /** The screens from the first question to the receipt, once they are loaded. */

@@ -8,12 +8,12 @@
 import { reactive } from '@vue/reactivity';
 import type { components } from '../api/types.ts';
 import { bytes, json, Refused, text } from '../base/api.ts';
-import { room as nameFlat } from '../base/figures.ts';
 import { fullTitleOf } from '../base/poll-title.ts';
 import { keepDemoBallot } from '../base/service.ts';
 import type { Cast } from '../crypto/ballot/seal.ts';
 import { asksOf, isComplete, type Ask, type Choice } from './asks.ts';
 import { APART, forgetBallot, forgetReceipt, keep, kept, keptReceipt, keepReceipt, KEPT_FOR, type Counted, type Flat, type Referred, type SentCode } from './kept.ts';
+import { listUsableChecks, listValidChecks, loadOwners, ownsSlip, type Approval, type HeldOwner } from './owners.ts';
 import type { Possession } from './work/engine.ts';
 import { groupedSerial } from './serial.ts';
 import { NotLoaded, Unfit, startMachine } from './work/machine.ts';
@@ -27,7 +27,7 @@ export type CastSession = Schemas['CastSession'];
 /** Where the voter is. */
 export type Screen = 'loading' | 'remote' | 'whose' | 'factor' | 'item' | 'review' | 'check' | 'casting' | 'done' | 'trouble';
 /** Screens that open over the ballot and leave it as it is. */
-export type Aside = 'paper' | 'help' | 'secrecy' | 'denial' | 'checking' | 'leaving';
+export type Aside = 'paper' | 'help' | 'secrecy' | 'denial' | 'notMe' | 'checking' | 'leaving';
 
 /** What keeps the vote from going on. */
 export interface Trouble {
@@ -68,8 +68,10 @@ export const state = reactive({
   tooLate: false,
   /** How the voter chose to be recognised. */
   way: undefined as string | undefined,
-  /** The witnesses behind this phone's checks, if the service has barred one of them for this slip. */
-  barredWitnesses: [] as string[],
+  /** The owners whom this phone holds. Unset if the poll accepts no approvals, or the service did not say. */
+  owners: undefined as readonly HeldOwner[] | undefined,
+  /** Set if the voter was recognised by an approval of this phone. */
+  approval: undefined as Approval | undefined,
   /** The code that was sent to the voter's phone. */
   sent: undefined as SentCode | undefined,
   /** Where a real-name service waits for the voter. */
@@ -108,7 +110,7 @@ const path = (rest = ''): string => `polls/${slip?.poll ?? ''}${rest && `/${rest
 export function keepBallot(): void {
   if (!slip || state.screen === 'done') return;
   const { referred, sent } = state;
-  keep({ slip, flat: state.flat, choices: cast ? [] : state.choices, place, ...(confirmed && { session: confirmed }), ...(referred && { referred }), ...(sent && { sent }), ...(cast && { cast }) });
+  keep({ slip, flat: state.flat, choices: cast ? [] : state.choices, place, ...(confirmed && { session: confirmed, approval: state.approval }), ...(referred && { referred }), ...(sent && { sent }), ...(cast && { cast }) });
   clearTimeout(timer);
   timer = window.setTimeout(forgetBallot, KEPT_FOR);
 }
@@ -174,6 +176,7 @@ export async function start(poll: string | undefined, fresh: Slip | undefined): 
   }
   forgetReceipt();
   confirmed = same?.session ?? '';
+  state.approval = same?.approval;
   state.referred = same?.referred;
   state.sent = same?.sent;
   state.flat = same?.flat;
@@ -215,6 +218,8 @@ async function open(choices: readonly (Choice | null)[]): Promise<void> {
   const asked = Date.now();
   state.poll = await json<Poll>(path());
   if (state.poll.state === 'cancelled') throw new Refused('poll_cancelled', '', 409);
+  // If this fails, the screen for the second factor asks again.
+  const owners = refreshOwners().catch(() => undefined);
   const [election, opening] = await files.catch((reason: unknown) => {
     // Before the opening there are no such files: the voting has not begun.
     throw reason instanceof Refused && reason.status === 404 ? new Refused('not_open_yet', '', 409) : reason;
@@ -235,7 +240,12 @@ async function open(choices: readonly (Choice | null)[]): Promise<void> {
   await openSession(Date.now() - asked < CHALLENGE_USED_FOR ? challenge : undefined);
   state.recognised = confirmed !== '' && (await renewToken());
   state.tooLate = confirmed !== '' && !state.recognised;
-  if (!state.recognised) confirmed = '';
+  await owners;
+  if (!state.recognised) {
+    confirmed = '';
+    state.approval = undefined;
+    await confirmByApproval(state.owners ?? []).catch(() => undefined);
+  }
   if (!state.recognised && state.referred) await resumeReferral(state.referred);
   keepBallot();
   state.screen = 'whose';
@@ -263,7 +273,8 @@ async function openSession(challenge?: Promise<Challenge>): Promise<void> {
   if (release !== '') [confirmed, release] = [state.session.session, ''];
   if (state.session.hindrance === 'owner_unknown' && state.session.is_owner_change_pending) throw new Refused('owner_change_pending', '', 409);
   if (state.session.hindrance !== undefined) throw new Refused(state.session.hindrance, '', 409);
-  if (state.session.levels.length === 0) throw new Refused('nobody_confirms', '', 409);
+  // A link that the service gave has no levels, because only the registered phone can confirm it.
+  if (state.session.levels.length === 0 && state.poll?.identity_checks === undefined) throw new Refused('nobody_confirms', '', 409);
 }
 
 const fetchChallenge = (): Promise<Challenge> => json(path('challenges'), { body: {} });
@@ -350,23 +361,37 @@ export async function confirm(level: 'sms' | 'digits', typed: string): Promise<v
   continueRecognised(state.session?.session ?? '');
 }
 
-/** Identifies the voter by an in-person check that this browser remembers. Returns the sign-ins that have ended. */
-export async function confirmByCheck(community: string): Promise<Schemas['EndedSignIn'][]> {
-  const { owners, ended } = await json<Schemas['RememberedOwners']>(`communities/${community}/owner/resume`, { withCookies: true });
-  const passes = owners.filter(({ check }) => check).map(({ secret }) => secret);
-  state.barredWitnesses = [];
-  if (passes.length > 0) {
+/** Lists the owners on this phone whose slip this is. Its flat is not known until the poll has been prepared. */
+export function listSlipOwners(): HeldOwner[] {
+  const voter = state.session?.voter;
+  return state.owners?.filter((owner) => !voter || ownsSlip(owner, voter)) ?? [];
+}
+
+/** Reads whom this phone holds. A voter who is being asked for the second factor goes on if one of them is approved. */
+export async function refreshOwners(): Promise<void> {
+  if (state.poll?.identity_checks === undefined) return;
+  const owners = await loadOwners(state.poll.community);
+  if (state.screen === 'factor' && !state.recognised) await confirmByApproval(owners);
+  state.owners = owners;
+  if (state.screen === 'factor' && state.recognised) continueRecognised(confirmed);
+}
+
+/** Tries one owner at a time, because the service does not say whose approval it accepted or refused. */
+async function confirmByApproval(owners: readonly HeldOwner[]): Promise<void> {
+  for (const owner of owners.filter((held) => listValidChecks(held).length > 0)) {
     try {
-      takeToken(await askSession<Schemas['CastToken']>('check', { passes }));
+      takeToken(await askSession<Schemas['CastToken']>('check', { passes: [owner.secret] }));
     } catch (reason) {
-      if (reason instanceof Refused && reason.code === 'check_witness_barred') {
-        state.barredWitnesses = owners.map(({ check }) => check?.witness ?? '');
-      }
-      throw reason;
+      if (!(reason instanceof Refused) || ![403, 409].includes(reason.status)) throw reason;
+      if (reason.code !== 'check_missing') owner.refusal = reason;
+      continue;
     }
-    if (state.screen === 'factor') continueRecognised(state.session?.session ?? '');
+    confirmed = state.session?.session ?? '';
+    state.approval = { name: owner.name, checks: listUsableChecks(owner, slip?.poll ?? '') };
+    state.recognised = true;
+    state.tooLate = false;
+    return;
   }
-  return ended;
 }
 
 /** Goes on if a witness or a real-name service has confirmed the session by now; otherwise returns the refusal. */
@@ -513,7 +538,7 @@ async function replaceSession(): Promise<void> {
   state.tooLate = confirmed !== '';
   confirmed = '';
   state.recognised = false;
-  state.referred = undefined;
+  state.referred = state.approval = undefined;
   await openSession();
   state.screen = 'factor';
 }
@@ -560,7 +585,7 @@ function forgetSecrets(): void {
   confirmed = token = release = '';
   state.choices = [];
   state.reveal = state.hash = '';
-  state.session = state.flat = state.way = state.referred = state.sent = state.lost = undefined;
+  state.session = state.flat = state.way = state.referred = state.sent = state.lost = state.owners = state.approval = undefined;
   void machine('forget').catch(() => undefined);
 }
 
@@ -574,16 +599,7 @@ export function leave(): void {
   state.screen = 'trouble';
 }
 
-/** 我没投过: files an objection, which the preparatory group has to answer in public. Returns its number. */
-export async function deny(name: string, contact: string, more: string): Promise<number> {
-  const voter = state.session?.voter;
-  const room = voter ? nameFlat(voter).zh : '';
-  const text = `我没有投过票，但系统说这张通知单（编号 ${slip?.serial ?? ''}）已有选票${state.session?.counts ? `，时间 ${state.session.counts.at}` : ''}。请核对。${more}`;
-  const body = { about: 'ballot', name, room: room || '—', contact, text };
-  return (await json<{ number: number }>(path('objections'), { body })).number;
-}
-
-/** The serial of the slip, for a witness. */
+/** The serial of the slip, for a witness or an objection. */
 export const serialShown = (): string => groupedSerial(slip?.serial ?? '');
 
 /** Goes one step back within the page; false if there is none. */

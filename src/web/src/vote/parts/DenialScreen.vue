@@ -1,20 +1,38 @@
 <script setup lang="ts">
-/** 我没投过: an objection to a ballot that counts for this voter. */
+/** An objection to this voter's ballot (我没投过) or to the approval of another phone (不是我办的), which staff must answer in public. */
 import { ref } from 'vue';
-import { nextStep, Refused } from '../../base/api.ts';
+import { fetchJson, nextStep, Refused } from '../../base/api.ts';
+import { room } from '../../base/figures.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
-import { deny, state } from '../voting.ts';
+import { serialShown, state } from '../voting.ts';
 import { W } from '../words.ts';
 import { T } from './denial-words.ts';
 import TitleLine from './TitleLine.vue';
 
+const { isAboutApproval } = defineProps<{ isAboutApproval: boolean }>();
 const [name, contact, more] = [ref(''), ref(''), ref('')];
 const busy = ref(false);
 const wanting = ref(false);
 const problem = ref<Refused>();
 const number = ref<number>();
+
+async function object(): Promise<number> {
+  const { voter, counts, approved_at: approvedAt = '' } = state.session ?? {};
+  const complaint = isAboutApproval
+    ? `我没有办过登记，但系统说这一户（通知单编号 ${serialShown()}）有手机登记通过，时间 ${approvedAt}`
+    : `我没有投过票，但系统说这张通知单（编号 ${serialShown()}）已有选票${counts ? `，时间 ${counts.at}` : ''}`;
+  const body = {
+    // The service takes no objections to ballots until voting opens.
+    about: state.trouble?.code === 'not_open_yet' ? 'roll' : 'ballot',
+    name: name.value.trim(),
+    room: voter ? room(voter).zh : '—',
+    contact: contact.value.trim(),
+    text: `${complaint}。请核对。${more.value.trim()}`,
+  };
+  return (await fetchJson(`polls/${state.poll?.id ?? ''}/objections`, { body })).number;
+}
 
 async function send(): Promise<void> {
   wanting.value = name.value.trim() === '' || contact.value.replace(/\D/g, '').length < 7;
@@ -22,7 +40,7 @@ async function send(): Promise<void> {
   busy.value = true;
   problem.value = undefined;
   try {
-    number.value = await deny(name.value.trim(), contact.value.trim(), more.value.trim());
+    number.value = await object();
   } catch (reason) {
     problem.value = reason instanceof Refused ? reason : new Refused('otherwise', '');
   } finally {
@@ -32,7 +50,7 @@ async function send(): Promise<void> {
 </script>
 
 <template>
-  <TitleLine>{{ say(W.denial) }}</TitleLine>
+  <TitleLine>{{ say(isAboutApproval ? W.notMe : W.denial) }}</TitleLine>
   <template v-if="number !== undefined">
     <p class="panel" role="status">{{ say(T.sent) }} <strong>{{ number }}</strong></p>
     <p>{{ say(T.then) }}</p>
@@ -40,6 +58,7 @@ async function send(): Promise<void> {
     <div class="foot"><button type="button" class="button main" @click="state.aside = undefined">{{ say(W.back) }}</button></div>
   </template>
   <form v-else novalidate @submit.prevent="send">
+    <p>{{ say(isAboutApproval ? T.ifNotRegistered : T.ifNotCast) }}</p>
     <p>{{ say(T.how) }}</p>
     <p v-if="problem" class="panel bad" role="alert">{{ problem.fields[0]?.detail ?? problem.message }} {{ say(nextStep(problem)) }}</p>
     <p v-if="wanting" class="panel warn" role="alert">{{ say(T.fields) }}</p>

@@ -2,14 +2,13 @@
 /** The second factor: a code to the phone on the roll, somebody who looks at a document, or where the rules allow it a real-name service or the last digits. */
 import { computed, nextTick, onBeforeUnmount, ref } from 'vue';
 import { Refused } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
 import CodeField from '../../base/CodeField.vue';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import { APART } from '../kept.ts';
-import { NewOwnerLink, OfficialPart, OtherWays, UncheckedPart, WitnessNames } from '../later.ts';
-import { checkConfirmation, confirm, confirmByCheck, sendCode, serialShown, state } from '../voting.ts';
+import { OfficialPart, OtherWays, StandingPart, WitnessNames } from '../later.ts';
+import { checkConfirmation, confirm, listSlipOwners, refreshOwners, sendCode, serialShown, state } from '../voting.ts';
 import { W } from '../words.ts';
 import { guarding } from './guarding.ts';
 import ProblemPart from './ProblemPart.vue';
@@ -27,11 +26,11 @@ const way = computed(() => ways.value.find((level) => level === state.way) ?? wa
 const long = computed(() => (way.value === 'sms' ? 6 : 4));
 /** Names of people are masked, those of companies are not. */
 const isCompany = computed(() => !state.session?.voter.name.includes('*'));
-const acceptsChecks = state.poll?.identity_checks !== undefined && ways.value.includes('witness');
-const isLookingForCheck = ref(acceptsChecks);
-const endedSignIns = ref<Schema<'EndedSignIn'>[]>([]);
-/** A voter who can get no code is offered a lasting check first. */
-const offersCheck = ref(acceptsChecks && !isCompany.value && (!ways.value.includes('sms') || state.session?.lacks_phone === true));
+const acceptsChecks = state.poll?.identity_checks !== undefined;
+/** A phone that held nobody a moment ago need not be asked again. */
+const isLookingForCheck = ref(acceptsChecks && state.owners?.length !== 0);
+/** A voter who can get no code is offered the registration first. */
+const offersCheck = ref(ways.value.length === 0 || (acceptsChecks && !service.isTour && !isCompany.value && (!ways.value.includes('sms') || state.session?.lacks_phone === true)));
 const showsCheck = computed(() => offersCheck.value && way.value === 'witness');
 const typed = ref('');
 const incomplete = ref(false);
@@ -44,8 +43,6 @@ const { problem, busy, guarded } = guarding(({ code }) => {
   // What was wrong is out of the boxes, so that the right one is not typed behind it.
   if (['code_wrong', 'code_worthless'].includes(code)) empty();
 });
-/** The owner on this phone has been checked, but has no vote. Offering another check would send them in a circle. */
-const isCheckUseless = computed(() => ['owner_change_pending', 'not_on_frozen_roll', 'vote_not_divisible'].includes(problem.value?.code ?? ''));
 const { start, stop } = waiting(async () => {
   await checkConfirmation();
 }, problem);
@@ -111,12 +108,10 @@ function checkOnce(): void {
 }
 
 async function begin(): Promise<void> {
-  if (acceptsChecks && state.poll) {
-    try {
-      endedSignIns.value = await confirmByCheck(state.poll.community);
-    } catch (reason) {
-      if (reason instanceof Refused && reason.code !== 'check_missing') problem.value = reason;
-    }
+  if (isLookingForCheck.value) {
+    await refreshOwners().catch((reason: unknown) => {
+      if (reason instanceof Refused && offersCheck.value) problem.value = reason;
+    });
     if (state.screen !== 'factor') return;
     isLookingForCheck.value = false;
   }
@@ -129,7 +124,8 @@ tick();
 <template>
   <TitleLine v-if="isLookingForCheck">{{ say(W.loading) }}</TitleLine>
   <template v-else>
-    <TitleLine>{{ say(showsCheck && isCheckUseless ? W.cannotVoteYet : showsCheck ? W.unchecked : way === 'witness' ? W.witness : way === 'official' ? W.officialTitle : W.prove) }}</TitleLine>
+    <TitleLine v-if="!showsCheck">{{ say(way === 'witness' ? W.witness : way === 'official' ? W.officialTitle : W.prove) }}</TitleLine>
+    <StandingPart v-else-if="state.poll" :poll="state.poll" is-screen />
 
     <ProblemPart v-if="problem" :problem="problem" :words="way === 'digits' && problem.code === 'code_wrong' ? say(W.digitsWrong) : problem.message" />
 
@@ -140,13 +136,9 @@ tick();
 
     <OfficialPart v-if="way === 'official'" />
 
-    <template v-else-if="showsCheck && state.poll && isCheckUseless">
-      <NewOwnerLink v-if="!state.session?.is_owner_change_pending" :community="state.poll.community" />
-      <button type="button" class="button" @click="problem = undefined">{{ say(W.otherOwner) }}</button>
-      <HelperPart :poll="state.poll" />
+    <template v-else-if="showsCheck">
+      <button v-if="ways.includes('witness')" type="button" class="quiet" @click="checkOnce">{{ say(W.witnessOnce) }}</button>
     </template>
-
-    <UncheckedPart v-else-if="showsCheck && state.poll" :poll="state.poll" :ended="endedSignIns" @once="checkOnce" />
 
     <form v-else-if="way !== 'witness'" novalidate @submit.prevent="submit">
       <SentPart v-if="way === 'sms' && !sending && state.sent?.phone" :phone="state.sent.phone" :wait="wait - APART" />
@@ -174,6 +166,7 @@ tick();
       <HelperPart :poll="state.poll" />
     </template>
 
+    <StandingPart v-if="state.poll && !showsCheck && listSlipOwners().length > 0" :poll="state.poll" is-optional />
     <OtherWays v-if="state.poll && way === 'sms'" :community="state.poll.community" :poll="state.poll.id" :contact="state.poll.contact" />
     <button v-if="way !== 'witness' && ways.includes('witness') && !service.isTour" type="button" class="button" @click="choose('witness')">{{ say(W.witness) }}</button>
     <OtherWays v-if="state.poll && way === 'witness' && !showsCheck && ways.includes('sms')" :community="state.poll.community" :poll="state.poll.id" />

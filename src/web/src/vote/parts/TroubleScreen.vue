@@ -5,13 +5,16 @@ import { dayNamed } from '../../base/figures.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import { titleOf } from '../../base/poll-title.ts';
+import { hasSms } from '../../base/service.ts';
 import { timeSaid } from '../format.ts';
-import { EarlyCheck, NewOwnerLink, ReceiptPicture } from '../later.ts';
+import { NewOwnerLink, ReceiptPicture, StandingPart } from '../later.ts';
 import { saveReceipt } from '../save.ts';
 import { pollOf } from '../slip.ts';
 import { TROUBLES, type Words } from '../troubles.ts';
-import { state, type Trouble } from '../voting.ts';
+import { listSlipOwners, state, type Trouble } from '../voting.ts';
 import { W } from '../words.ts';
+import OtherPhoneNote from './OtherPhoneNote.vue';
+import RegisterLink from './RegisterLink.vue';
 import TitleLine from './TitleLine.vue';
 import TrackerPart from './TrackerPart.vue';
 
@@ -19,6 +22,8 @@ const trouble = computed(() => state.trouble as Trouble);
 /** The service says `not_open_yet` also after the days of voting have passed. */
 const isLapsed = computed(() => trouble.value.code === 'not_open_yet' && state.poll?.never_began === true);
 const isEarly = computed(() => trouble.value.code === 'not_open_yet' && !isLapsed.value);
+const mayGetCode = computed(() => (state.session ? state.session.levels.includes('sms') && !state.session.lacks_phone : hasSms()));
+const lacksOwner = computed(() => ['owner_unknown', 'owner_deceased'].includes(trouble.value.code));
 const words = computed((): Words => {
   const { code, refused } = trouble.value;
   const own = TROUBLES[isLapsed.value ? 'never_began' : code];
@@ -51,42 +56,49 @@ async function retry(): Promise<void> {
 </script>
 
 <template>
-  <p v-if="state.poll" class="soft small last" lang="zh-CN">{{ titleOf(state.poll) }}</p>
-  <TitleLine :key="trouble.code">{{ say(words.title) }}</TitleLine>
-  <div v-if="laterPoll" class="panel warn">
-    <p>{{ say(W.oldSlip) }}</p>
-    <a class="button" :href="`/p/${laterPoll}`">{{ say(W.toNewVote) }}</a>
-  </div>
-  <p v-for="note in state.session?.ballot_notes" :key="note.en" class="panel warn">{{ say(note) }}</p>
-  <div class="panel" :class="{ bad }">
-    <div role="alert">
-      <p v-if="more">{{ more }}</p>
-      <p v-if="opens > 0 && state.poll?.expected_start">{{ say(W.expectedOn) }}<span class="time">{{ say(dayNamed(state.poll.expected_start)) }}</span></p>
-      <p v-else-if="opens > 0 && !isLapsed">{{ say(state.poll?.start_delayed ? W.wasDue : W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
-      <p v-if="denial && state.session?.counts">{{ say(state.session.counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(state.session.counts.at)) }}</span></p>
-      <p v-if="hasNoBallot"><b>{{ say(W.noBallot) }}</b></p>
-      <p class="last">{{ say(words.what) }}</p>
+  <!-- An heir or a new owner who has registered must not be told to register. -->
+  <StandingPart v-if="lacksOwner && state.poll && listSlipOwners().length > 0" :poll="state.poll" is-screen />
+  <template v-else>
+    <p v-if="state.poll" class="soft small last" lang="zh-CN">{{ titleOf(state.poll) }}</p>
+    <TitleLine :key="trouble.code">{{ say(words.title) }}</TitleLine>
+    <div v-if="laterPoll" class="panel warn">
+      <p>{{ say(W.oldSlip) }}</p>
+      <a class="button" :href="`/p/${laterPoll}`">{{ say(W.toNewVote) }}</a>
     </div>
-    <!-- An alert is spoken whole, also what is folded away. -->
-    <TrackerPart v-if="denial" :tracker="state.session?.counts?.tracker" />
-  </div>
-  <p v-if="hasNoBallot">{{ say(W.noBallotHint) }}</p>
-  <EarlyCheck v-if="isEarly && state.poll?.identity_checks !== undefined" :poll="state.poll" />
-  <p>{{ say(words.next) }}</p>
-  <NewOwnerLink v-if="isEarly && state.poll" :community="state.poll.community" />
-  <p v-if="minutes > 1">{{ say(W.soon) }} {{ minutes }} {{ say(W.minutes) }}</p>
-  <TrackerPart v-if="trouble.evidence" class="panel" :tracker="trouble.evidence.tracker" />
-  <ReceiptPicture v-if="trouble.evidence && poll" :ballot="{ poll, ...trouble.evidence }" :lines="[say(words.title)]" />
-  <div v-if="hasOwnWay || poll" class="foot" :class="{ pair: denial }">
-    <button v-if="denial" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
-    <button v-if="trouble.retry" type="button" class="button main" :disabled="trying" @click="retry">{{ say(W.again) }}</button>
-    <button v-else-if="trouble.evidence" type="button" class="button main" @click="saveReceipt(trouble.evidence)">{{ say(W.file) }}</button>
-    <a v-else-if="state.poll && ['owner_unknown', 'owner_deceased'].includes(trouble.code)" class="button main" :href="`/e/${state.poll.community}#/register`">{{ say(W.register) }}</a>
-    <a v-else class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
-  </div>
-  <a v-if="poll && ['no_slip', 'slip_void'].includes(trouble.code)" class="button" :href="`/p/${poll}#/request`">{{ say(W.newSlip) }}</a>
-  <a v-if="poll && hasOwnWay" class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
-  <a v-if="state.poll && !hasOwnWay" class="quiet" :href="`/e/${state.poll.community}`">{{ say(W.estatePage) }}</a>
-  <HelperPart v-if="words.helper || hasNoBallot" :poll="state.poll" />
-  <p v-if="number" class="soft small">{{ say(W.number) }}{{ number }}</p>
+    <p v-for="note in state.session?.ballot_notes" :key="note.en" class="panel warn">{{ say(note) }}</p>
+    <div class="panel" :class="{ bad }">
+      <div role="alert">
+        <p v-if="more">{{ more }}</p>
+        <p v-if="opens > 0 && state.poll?.expected_start">{{ say(W.expectedOn) }}<span class="time">{{ say(dayNamed(state.poll.expected_start)) }}</span></p>
+        <p v-else-if="opens > 0 && !isLapsed">{{ say(state.poll?.start_delayed ? W.wasDue : W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
+        <p v-if="denial && state.session?.counts">{{ say(state.session.counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(state.session.counts.at)) }}</span></p>
+        <p v-if="hasNoBallot"><b>{{ say(W.noBallot) }}</b></p>
+        <p class="last">{{ say(words.what) }}</p>
+      </div>
+      <!-- An alert is spoken whole, also what is folded away. -->
+      <TrackerPart v-if="denial" :tracker="state.session?.counts?.tracker" />
+    </div>
+    <p v-if="hasNoBallot">{{ say(W.noBallotHint) }}</p>
+    <template v-if="isEarly && state.poll?.identity_checks !== undefined">
+      <StandingPart :poll="state.poll" :is-optional="mayGetCode" />
+      <OtherPhoneNote />
+    </template>
+    <p>{{ say(words.next) }}</p>
+    <NewOwnerLink v-if="isEarly && state.poll" :poll="state.poll" />
+    <p v-if="minutes > 1">{{ say(W.soon) }} {{ minutes }} {{ say(W.minutes) }}</p>
+    <TrackerPart v-if="trouble.evidence" class="panel" :tracker="trouble.evidence.tracker" />
+    <ReceiptPicture v-if="trouble.evidence && poll" :ballot="{ poll, ...trouble.evidence }" :lines="[say(words.title)]" />
+    <div v-if="hasOwnWay || poll" class="foot" :class="{ pair: denial }">
+      <button v-if="denial" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
+      <button v-if="trouble.retry" type="button" class="button main" :disabled="trying" @click="retry">{{ say(W.again) }}</button>
+      <button v-else-if="trouble.evidence" type="button" class="button main" @click="saveReceipt(trouble.evidence)">{{ say(W.file) }}</button>
+      <RegisterLink v-else-if="state.poll && lacksOwner" class="button main" :poll="state.poll">{{ say(W.register) }}</RegisterLink>
+      <a v-else class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
+    </div>
+    <a v-if="poll && ['no_slip', 'slip_void'].includes(trouble.code)" class="button" :href="`/p/${poll}#/request`">{{ say(W.newSlip) }}</a>
+    <a v-if="poll && hasOwnWay" class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
+    <a v-if="state.poll && !hasOwnWay" class="quiet" :href="`/e/${state.poll.community}`">{{ say(W.estatePage) }}</a>
+    <HelperPart v-if="words.helper || hasNoBallot" :poll="state.poll" />
+    <p v-if="number" class="soft small">{{ say(W.number) }}{{ number }}</p>
+  </template>
 </template>

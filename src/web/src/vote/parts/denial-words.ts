@@ -1,10 +1,18 @@
-/** Text for the screen on which an owner reports a ballot that they did not cast. */
+/** Text for the screen on which an owner reports a ballot or a registration that is not theirs. */
 import { bilingual } from '../../i18n/text.ts';
 
 export const TEXTS = {
+  ifNotCast: bilingual(
+    '如果这一票不是您投的，请填写下面两项。',
+    'If you did not cast this ballot, fill in both fields to object.',
+  ),
+  ifNotRegistered: bilingual(
+    '请先问问家里人：每位业主都可以登记，一户仍然只有一票。都没办过，请填写下面两项。',
+    'Ask your family first: each owner may register, and you still share one ballot. If nobody did, fill in both fields to object.',
+  ),
   how: bilingual(
-    '如果这一票不是您投的，请填写下面两项。这会作为异议登记，工作人员必须查清并公开答复。您写的内容会加密保存，只公布姓。',
-    'If you did not cast this ballot, fill in both fields to object. Staff must investigate and answer publicly. Your details are encrypted, and only your surname is published.',
+    '这会作为异议登记，工作人员必须查清并公开答复。您写的内容会加密保存，只公布姓。',
+    'Staff must investigate and answer publicly. Your details are encrypted, and only your surname is published.',
   ),
   name: bilingual('姓名', 'Name'),
   contact: bilingual('电话', 'Telephone'),
