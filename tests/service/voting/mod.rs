@@ -12,6 +12,7 @@ mod course;
 mod damage;
 mod disclosure;
 mod eligibility;
+mod enrolments;
 mod example;
 mod extracts;
 mod filing;

@@ -227,16 +227,20 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
     let appointment = format!("{}/staff/{}/roles/teller", open.poll.path, teller.id);
     chair.request("PUT", &appointment).send().ok(204);
 
+    let [listed, registered] =
+        without.map(|(voter, _)| send_sms_slip(&chair, &open.poll.path, voter.number));
+    let refused = listed.problem(409, "slip_needs_id_number");
+    let title = refused["title"].as_str().unwrap();
+    assert!(
+        title.contains("没有这位业主的证件号码")
+            && title.contains("打印出来寄去")
+            && title.contains("纸质选票"),
+        "{title}"
+    );
+    // An ID number would not help this owner, because she chose her phone number herself.
+    registered.problem(409, "slip_needs_roll_phone");
+
     for (voter, phone) in without {
-        let refused = send_sms_slip(&chair, &open.poll.path, voter.number)
-            .problem(409, "slip_needs_id_number");
-        let title = refused["title"].as_str().unwrap();
-        assert!(
-            title.contains("没有这位业主的证件号码")
-                && title.contains("打印出来寄去")
-                && title.contains("纸质选票"),
-            "{title}"
-        );
         assert!(received_messages(server, phone, "slip_with_link").is_empty());
 
         // After the rejected request, the printed slip still works and can be replaced.

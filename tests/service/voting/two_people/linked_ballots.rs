@@ -4,8 +4,9 @@ use super::{
     assert_linked, confirm, count_in_favour, hand_out, invite_teller, make_chair_a_teller,
     open_with_team, publish, receive,
 };
+use crate::builders::enrolments::Registration;
 use crate::builders::identity_checks::owner;
-use crate::builders::{Browser, Desk, read_disclosure};
+use crate::builders::{Browser, Desk, read_disclosure, verify_record};
 use crate::prelude::*;
 
 const SUBSTITUTE: &str = "赵青";
@@ -73,6 +74,30 @@ fn only_the_check_that_opened_a_ballot_is_held_against_it(server: &Server) {
     desk.closes();
     publish(&mut desk.open);
     assert_linked(&desk.open, &[SUBSTITUTE], 1, "note");
+}
+
+fn two_live_approvals_from_linked_accounts_are_disclosed(server: &Server) {
+    let mut desk = open_with_team(server, 3, matter("是否续聘物业"));
+    let open = &desk.open;
+    let community = &open.poll.community;
+
+    // Neither account is linked to the chair who printed the slips.
+    let second_chair = open.sign_in_operator().add_staff(community, "chair");
+    let invited =
+        server.accept_invitation_as(&second_chair.invite(community, "member"), SUBSTITUTE);
+
+    for (voter, approvers) in [(0, desk.tellers.each_ref()), (1, [&second_chair, &invited])] {
+        let absent = Registration::new(server, community, &owner(voter), "no_slip");
+        for approver in approvers {
+            absent.approve_live(approver, "video").ok(200);
+        }
+        open.vote_by_phone(&open.fetch_link(&absent), &absent);
+    }
+
+    desk.closes();
+    publish(&mut desk.open);
+    let addenda = verify_record(&desk.open)["addenda"].take();
+    assert_eq!((&addenda[0]["kind"], &addenda[0]["count"]), (&json!("linked_accounts"), &json!(1)));
 }
 
 fn the_result_does_not_deny_a_confirmation_that_came_after_the_first_act(server: &Server) {
@@ -159,6 +184,7 @@ fn boxes_are_weighed_if_linked_accounts_vouch_for_them(server: &Server) {
 stories!(
     decisive_ballots_from_a_late_account_get_a_warning_and_become_final,
     only_the_check_that_opened_a_ballot_is_held_against_it,
+    two_live_approvals_from_linked_accounts_are_disclosed,
     only_papers_that_no_independent_teller_handled_are_weighed,
     the_result_does_not_deny_a_confirmation_that_came_after_the_first_act,
     a_count_by_two_linked_accounts_puts_every_paper_in_doubt,
