@@ -7,7 +7,7 @@ import { onBeforeUnmount, onMounted } from 'vue';
 const EDITABLE_SELECTOR = 'input, textarea, select, [contenteditable]';
 
 /** `actions` is keyed by `KeyboardEvent.key` in lower case, such as `j` or `enter`. */
-export function useKeys(actions: Readonly<Record<string, () => unknown>>): void {
+export function useKeys(actions: Readonly<Record<string, (event: KeyboardEvent) => unknown>>): void {
   function onKeyDown(event: KeyboardEvent): void {
     const target = event.target as HTMLElement | null;
     if (
@@ -25,7 +25,7 @@ export function useKeys(actions: Readonly<Record<string, () => unknown>>): void 
     const action = actions[event.key.toLowerCase()];
     if (!action) return;
     event.preventDefault();
-    void action();
+    void action(event);
   }
 
   onMounted(() => window.addEventListener('keydown', onKeyDown));

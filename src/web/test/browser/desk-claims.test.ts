@@ -1,35 +1,326 @@
-/** A member of the preparatory group reviews owner registrations by keyboard while a colleague edits the roll. */
-import type { Schema } from '../../src/base/asked.ts';
-import { sitDown } from './desk.ts';
+/** Staff work through the queue of owner registrations. The owners register over REST. */
+import type { Locator, Page } from '@playwright/test';
+import type { Schema } from '../../src/base/query.ts';
+import { inspect, sitDown } from './desk.ts';
 import { expect, test } from './fixtures.ts';
+import type { Person, Program } from './program.ts';
 import { inSight } from './sight.ts';
 import { axeViolations, shoot } from './site.ts';
-import { idNumber } from './stage.ts';
+import { idNumber, importRoll, lastFour, OWNERS } from './stage.ts';
+import { PHOTO } from './voting.ts';
 
-const ROLL = [
-  '楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号',
-  `3,2,101,80,丁建国,${idNumber(1)},13900000001`,
-  `3,2,102,80,王桂兰,${idNumber(2)},13900000002`,
-  '',
-].join('\n');
-/** A PNG with one grey pixel, used as a photo. */
-const PHOTO = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg==';
+const HEADER = '楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号';
+const ROWS = OWNERS.map(([room, name, phone], index) => `3,2,${room},80,${name},${idNumber(index + 1)},${phone}`);
 
-test('five registrations can be reviewed by keyboard, and a concurrent edit loses nothing', async ({
+interface Office {
+  readonly program: Program;
+  readonly community: string;
+  readonly chair: Person;
+  readonly member: Person;
+}
+type Registration = Required<Schema<'ClaimMade'>>;
+
+async function openOffice(program: Program, rows: readonly string[]): Promise<Office> {
+  const operator = await program.operator();
+  const { id: community } = await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', {
+    body: { name: '湖光小区', address: '湖光路 1 号', rules: 'national' },
+  });
+  const chair = await operator.brings(community, 'chair');
+  await importRoll(chair, community, [HEADER, ...rows, ''].join('\n'));
+  return { program, community, chair, member: await chair.brings(community, 'member') };
+}
+
+async function sendPhoto(program: Program, { number, key }: Registration): Promise<void> {
+  await program.ok('PUT', `/api/v1/public/claims/${number}/photo?consent=true`, {
+    raw: Buffer.from(PHOTO, 'base64'),
+    headers: { 'Yepiao-Secret': key },
+  });
+}
+
+async function register(office: Office, room: string, name: string, way = 'photo'): Promise<Registration> {
+  const { program, community } = office;
+  const registration = await program.ok<Registration>('POST', `/api/v1/public/communities/${community}/claims`, {
+    body: { unit: { building: '3', stair: '2', room }, name, way },
+  });
+  if (way === 'photo') await sendPhoto(program, registration);
+  return registration;
+}
+
+/** Returns what the owner is told: the reason for a rejection, or else the stage. */
+async function readStatus({ program }: Office, { number, key }: Registration): Promise<string | undefined> {
+  const { reason, enrolment } = await program.ok<Schema<'ClaimState'>>('GET', `/api/v1/public/claims/${number}`, {
+    headers: { 'Yepiao-Secret': key },
+  });
+  return reason ?? enrolment?.stage;
+}
+
+async function approveOldest({ community }: Office, reviewer: Person): Promise<void> {
+  const queue = await reviewer.ok<Schema<'ClaimQueue'>>('GET', `/api/v1/communities/${community}/claim-queue`);
+  const path = `/api/v1/communities/${community}/claims/${queue.in_review.items[0]?.claim.id}`;
+  await reviewer.change('POST', `${path}/confirm`, {}, `${path}/look`, 'POST');
+}
+
+async function showDigits({ program, community }: Office, { key }: Registration): Promise<string> {
+  const path = `/api/v1/public/communities/${community}/owner/check-requests`;
+  return (await program.ok<{ serial: string }>('POST', path, { body: { key } })).serial;
+}
+
+const findApproval = (page: Page): Locator => page.getByRole('button', { name: '通过，看下一份' });
+
+async function waitForPhotoOf(page: Page, name: string): Promise<void> {
+  await page.getByRole('heading', { name: `的业主${name}吗` }).waitFor();
+  await expect(findApproval(page)).toBeEnabled();
+}
+
+/** Counts every click, key and filled field from now on. */
+async function countActions(page: Page): Promise<() => Promise<number>> {
+  const counter = await page.evaluateHandle(() => {
+    const actions = { count: 0 };
+    for (const type of ['pointerdown', 'keydown', 'input']) addEventListener(type, () => (actions.count += 1), true);
+    return actions;
+  });
+  return () => counter.evaluate(({ count }) => count);
+}
+
+test('each photo takes one key, with a hundred registrations waiting', async ({ browser, program }) => {
+  const rooms = Array.from({ length: 96 }, (_, index) => `${5 + Math.floor(index / 4)}0${1 + (index % 4)}`);
+  const office = await openOffice(program, [
+    ...ROWS,
+    ...rooms.map((room, index) => `3,2,${room},80,林小满,${idNumber(100 + index)},`),
+  ]);
+  const first: Registration[] = [];
+  for (const [room, name] of OWNERS.slice(0, 4)) first.push(await register(office, room, name));
+  for (const room of rooms) await register(office, room, '林小满');
+
+  const { page, complaints, outside } = await sitDown(browser, program, office.member, `/c/${office.community}/claims`);
+  await waitForPhotoOf(page, '丁建国');
+  const facts = await page.locator('.claim-facts').innerText();
+  expect(facts).toContain(lastFour(1));
+  expect(facts.replace(/\s/g, '')).toContain(`业主投票${first[0]?.code}`);
+  await expect(page.locator('.claim-queue li')).toHaveCount(100);
+  expect(await inSight(page.locator('.claim-picture img, .claim-card footer button, .all-claims'))).toBe(6);
+  await inspect(page, 'claim-photo');
+
+  const queueRequests: string[] = [];
+  page.on('request', (request) => request.url().endsWith('/claim-queue') && queueRequests.push(request.url()));
+  const firstPhoto = (await page.locator('.claim-picture img').getAttribute('src')) ?? '';
+  const canStillLoad = (): Promise<boolean> =>
+    page.evaluate(
+      (src) =>
+        Object.assign(new Image(), { src })
+          .decode()
+          .then(
+            () => true,
+            () => false,
+          ),
+      firstPhoto,
+    );
+  expect(await canStillLoad()).toBe(true);
+
+  await page.getByRole('button', { name: '放大' }).click();
+  await page.getByRole('dialog').getByRole('img').waitFor();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+
+  const readActions = await countActions(page);
+  for (const [index, key] of ['Enter', '1', '2', '3'].entries()) {
+    await page.keyboard.press(key);
+    await waitForPhotoOf(page, index < 3 ? (OWNERS[index + 1]?.[1] ?? '') : '林小满');
+  }
+  expect(await readActions()).toBe(4);
+  expect(await Promise.all(first.map((one) => readStatus(office, one)))).toEqual([
+    'enrolled',
+    'unreadable',
+    'not_proven',
+    'other_holder',
+  ]);
+  await page.getByText('已通过 1 份').waitFor();
+  await page.getByText('退回了 3').waitFor();
+  expect(queueRequests).toEqual([]);
+  expect(await canStillLoad()).toBe(false);
+
+  // The list follows the open registration.
+  for (let step = 0; step < 30; step += 1) await page.keyboard.press('j');
+  await page.getByRole('heading', { name: `2单元${rooms[30]} ` }).waitFor();
+  expect(await inSight(page.locator('.claim-queue [aria-current=true]'))).toBe(1);
+  expect([complaints, outside]).toEqual([[], []]);
+});
+
+test('a photo that the reviewer has not seen is never approved', async ({ browser, program }) => {
+  const office = await openOffice(program, ROWS);
+  const registrations: Registration[] = [];
+  for (const [room, name] of OWNERS.slice(0, 5)) registrations.push(await register(office, room, name));
+  const { page } = await sitDown(browser, program, office.member, `/c/${office.community}/claims`);
+  const approvals: string[] = [];
+  page.on('request', (request) => request.url().endsWith('/confirm') && approvals.push(request.url()));
+
+  await test.step('a held key approves only the first', async () => {
+    await waitForPhotoOf(page, '丁建国');
+    await page.keyboard.down('Enter');
+    await waitForPhotoOf(page, '王桂兰');
+    await page.keyboard.down('Enter');
+    await page.keyboard.up('Enter');
+    await expect(findApproval(page)).toBeEnabled();
+    expect(approvals).toHaveLength(1);
+  });
+
+  await test.step('a second press does nothing while the next photo loads, or as it appears', async () => {
+    const photoMayLoad = Promise.withResolvers<void>();
+    await page.route('**/files/*', (route) => photoMayLoad.promise.then(() => route.continue()), { times: 1 });
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: '李秀英' }).waitFor();
+    await page.keyboard.press('Enter');
+
+    await page.evaluate(() => {
+      const press = (): boolean =>
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+      document.addEventListener('load', () => setTimeout(press), { capture: true, once: true });
+    });
+    photoMayLoad.resolve();
+    await waitForPhotoOf(page, '李秀英');
+    expect(approvals).toHaveLength(2);
+  });
+
+  await test.step('a retake must be looked at again', async () => {
+    const retaken = registrations[2] as Registration;
+    await sendPhoto(program, retaken);
+    await page.keyboard.press('Enter');
+    await page.getByText('刚刚在别处改过').waitFor();
+    await waitForPhotoOf(page, '李秀英');
+    expect(await readStatus(office, retaken)).toBe('in_review');
+  });
+
+  await test.step('skips what a colleague has approved meanwhile', async () => {
+    const colleague = await office.chair.brings(office.community, 'member');
+    await approveOldest(office, colleague);
+    await approveOldest(office, colleague);
+    await page.keyboard.press('Enter');
+    await page.getByText('3栋2单元201 已经在别处处理了').waitFor();
+    await waitForPhotoOf(page, '赵志强');
+  });
+});
+
+test('a supervisor compares a repeat, overrules and undoes, but cannot change the roll', async ({
   browser,
   program,
 }) => {
-  const operator = await program.operator();
-  const community = (
-    await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', {
-      body: { name: '湖光小区', address: '湖光路 1 号', rules: 'national' },
-    })
-  ).id;
-  const chair = await operator.brings(community, 'chair');
-  const member = await chair.brings(community, 'member');
-  const imports = `/api/v1/communities/${community}/roll/imports`;
-  const { id } = await chair.ok<Schema<'RollImport'>>('POST', imports, { raw: new TextEncoder().encode(ROLL) });
-  await chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
+  const office = await openOffice(program, ROWS);
+  const { community, chair } = office;
+  await register(office, '101', '丁建国');
+  await approveOldest(office, office.member);
+  await register(office, '102', '何淑芬');
+  const repeat = await register(office, '101', '丁建国');
+
+  const { page: chairsPage } = await sitDown(browser, program, chair, `/c/${community}/claims`);
+  await chairsPage.getByText(/有 \d 份照片要由同事核对。 通知单由负责人打印/).waitFor();
+  await expect(chairsPage.locator('.claim-picture')).toHaveCount(0);
+
+  const supervisor = await (await program.operator()).brings(community, 'supervisor');
+  const { page, complaints } = await sitDown(browser, program, supervisor, `/c/${community}/claims`);
+  await waitForPhotoOf(page, '丁建国');
+  expect(await inSight(page.getByRole('img', { name: /^(?:这|上)次的照片$/ }))).toBe(2);
+  await inspect(page, 'claim-repeat');
+  await page.getByRole('button', { name: '看不清', exact: true }).click();
+
+  await page.getByText('这份登记要改名册').waitFor();
+  await page.getByRole('button', { name: '证明不够' }).waitFor();
+  await expect(page.getByRole('button', { name: '加一位共有人' })).toHaveCount(0);
+
+  await page.getByText('退回了 1').click();
+  await page.getByText('已退回：看不清').waitFor();
+  await findApproval(page).click();
+  await page.getByRole('link', { name: '3栋2单元101 已通过' }).waitFor();
+  expect(await readStatus(office, repeat)).toBe('enrolled');
+
+  await page.getByRole('link', { name: '查找和导出' }).click();
+  await page.getByRole('link', { name: '核验记录' }).click();
+  await page.getByRole('row', { name: /王小明 · 照片.*有效期到/ }).waitFor();
+  await page.getByRole('link', { name: '全部登记' }).click();
+  await page.getByRole('button', { name: '存为 Excel' }).waitFor();
+  await inspect(page, 'claims-all');
+  await page.getByRole('row', { name: repeat.number }).getByRole('link').click();
+  await page.getByRole('button', { name: '撤销这个登记' }).click();
+  await page.getByRole('dialog').getByLabel('对不上').check();
+  await page.getByRole('dialog').getByRole('button', { name: '撤销这个登记' }).click();
+  await page.getByText('已退回：对不上').waitFor();
+  expect(await readStatus(office, repeat)).toBe('other_holder');
+  expect(complaints).toEqual([]);
+});
+
+test('two live approvals take six actions, and another owner’s digits are refused', async ({ browser, program }) => {
+  const office = await openOffice(program, ROWS);
+  const queue = `/c/${office.community}/claims`;
+  await register(office, '301', '赵志强');
+  const absent = await register(office, '101', '丁建国', 'no_slip');
+  const other = await register(office, '102', '王桂兰', 'no_slip');
+  const digits = await showDigits(office, absent);
+
+  const { page } = await sitDown(browser, program, office.member, queue);
+  await waitForPhotoOf(page, '赵志强');
+  const readFirstActions = await countActions(page);
+  await page.getByText('等电话或视频核对 2').click();
+  await page.getByRole('link', { name: '13900000001' }).waitFor();
+  await page.getByText('要 2 位工作人员核对，已有 0 位').waitFor();
+  await page.keyboard.insertText(digits);
+  await page.getByRole('button', { name: '电话核对，是本人' }).click();
+  await page.getByText('还要一位同事').waitFor();
+  await page.getByText('已有 1 位').waitFor();
+  expect(await readStatus(office, absent)).toBe('needs_live_check');
+
+  const colleague = await office.chair.brings(office.community, 'member');
+  const { page: second, complaints } = await sitDown(browser, program, colleague, queue);
+  await waitForPhotoOf(second, '赵志强');
+  const readSecondActions = await countActions(second);
+  await second.getByRole('link', { name: '当面或视频核对' }).click();
+  await second.getByLabel('或者填 12 位编号').fill(digits);
+  await expect(second.getByLabel('视频', { exact: true })).toBeChecked();
+  await second.getByRole('button', { name: '是本人', exact: true }).click();
+  await second.getByText('丁建国已核验').waitFor();
+  expect(await readStatus(office, absent)).toBe('enrolled');
+  expect((await readFirstActions()) + (await readSecondActions())).toBe(6);
+
+  const { items } = await colleague.ok<{ items: Schema<'CheckedOwner'>[] }>(
+    'GET',
+    `/api/v1/communities/${office.community}/identity-checks`,
+  );
+  expect(items.map(({ check }) => check.method)).toEqual(['video', 'call']);
+
+  await second.goto(`${program.url}/desk#${queue}?claim=${other.number}`);
+  const namesake = await register(office, '102', '王桂兰', 'no_slip');
+  await second.getByLabel('业主念的 12 位数字').fill(await showDigits(office, namesake));
+  await second.getByText('这串数字不是这份登记的').waitFor();
+  await expect(second.getByRole('button', { name: '视频核对，是本人' })).toBeDisabled();
+  await inspect(second, 'claim-live');
+  await second.getByRole('button', { name: '不是本人，退回' }).click();
+  await second.getByText('3栋2单元102 已退回').waitFor();
+  expect(await readStatus(office, other)).toBe('other_holder');
+  expect(complaints).toEqual([]);
+});
+
+test('a buyer joins the roll and enrols her phone in one decision', async ({ browser, program }) => {
+  const office = await openOffice(program, ROWS);
+  const buyer = await register(office, '101', '何淑芬');
+  await program.ok('POST', `/api/v1/public/claims/${buyer.number}/files`, {
+    raw: Buffer.from(PHOTO, 'base64'),
+    headers: { 'Yepiao-Secret': buyer.key },
+  });
+
+  const { page } = await sitDown(browser, program, office.member, `/c/${office.community}/claims`);
+  await page.getByRole('img', { name: '产权证明 1' }).waitFor();
+  await page.getByRole('img', { name: '身份证和纸条' }).waitFor();
+  await page.keyboard.press('3');
+  await expect(page.getByRole('button', { name: '确认，看下一份' })).toBeEnabled();
+  await inspect(page, 'claim-buyer');
+  await page.keyboard.press('Enter');
+  await page.getByText('都核对完了').waitFor();
+  expect(await readStatus(office, buyer)).toBe('enrolled');
+});
+
+test('five corrections of the roll can be reviewed by keyboard, and a concurrent edit loses nothing', async ({
+  browser,
+  program,
+}) => {
+  const { community, chair, member } = await openOffice(program, ROWS.slice(0, 2));
   await submitClaim('101', '丁建国', '13911111111');
   await submitClaim('102', '赵志强', '13922222222');
   await submitClaim('201', '孙红梅', '13933333333');
@@ -53,36 +344,32 @@ test('five registrations can be reviewed by keyboard, and a concurrent edit lose
     (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
 
   const { page, complaints, outside, close } = await sitDown(browser, program, member, `/c/${community}/claims`);
-  await page.getByText('共 5 条').waitFor();
-  expect(await axeViolations(page)).toEqual([]);
-  await page.getByRole('button', { name: '开始审核 (5)' }).click();
+  const waitUntilReady = (): Promise<void> => expect(page.getByRole('button', { name: /，看下一份$/ })).toBeEnabled();
 
   // Approving an existing owner's new phone number takes one key and Enter.
-  await page.getByText('和名册上同名').waitFor();
-  await expect.poll(() => page.locator('.photo img').evaluate((own: HTMLImageElement) => own.naturalWidth)).toBe(1);
-  expect(
-    decodeURIComponent((await page.getByRole('link', { name: /^面积写错了/ }).getAttribute('href')) ?? ''),
-  ).toMatch(/\/roll\/3栋?-2-101$/);
+  await page.getByText('名册上有').waitFor();
+  await page.getByRole('img', { name: '产权证明 1' }).waitFor();
+  expect(decodeURIComponent((await page.getByRole('link', { name: /更正面积/ }).getAttribute('href')) ?? '')).toMatch(
+    /\/roll\/3栋?-2-101$/,
+  );
   const misspeltName = page.getByRole('link', { name: /名册写错了字/ });
   await expect(misspeltName).toHaveCount(0);
   // Keyboard hints appear only after a shortcut has been used.
-  const nextClaim = page.getByRole('button', { name: /^下一份/ });
-  await nextClaim.waitFor();
   expect(await page.locator('kbd').count()).toBe(0);
   await page.keyboard.press('1');
   await page.getByText('请先确认是本人').waitFor();
-  expect(await nextClaim.locator('kbd').innerText()).toBe('或按 J');
+  expect(await page.getByRole('button', { name: '证明不够' }).locator('kbd').innerText()).toBe('或按 5');
+  await waitUntilReady();
   await shoot(page, 'desk-claim');
   expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press('Enter');
   await page.getByText('3栋2单元101 已经确认').waitFor();
 
   // This is a new owner. An invalid ID number is reported next to its field.
-  await page.getByText('第 1 份，共 4 份').waitFor();
   await page.getByRole('heading', { name: '3栋2单元102' }).waitFor();
-  await page.getByText('名册上没有这个名字').waitFor();
   await expect(misspeltName).toHaveAttribute('href', /\/roll\/.*-2-102$/);
   await page.keyboard.press('3');
+  await waitUntilReady();
   await page.keyboard.type('990104196001010011');
   await page.keyboard.press('Enter');
   await page.getByText('证件号码不对').waitFor();
@@ -92,8 +379,8 @@ test('five registrations can be reviewed by keyboard, and a concurrent edit lose
 
   // This flat is missing from the roll. Meanwhile, a colleague adds an owner to another flat.
   await page.getByText('名册上没有这一户').waitFor();
-  await page.keyboard.press('4');
-  await page.getByLabel('面积（平方米）').fill('七十');
+  await waitUntilReady();
+  await page.keyboard.insertText('七十');
   await page.keyboard.press('Enter');
   await page.getByText('请填数字').waitFor();
   await page.getByLabel('面积（平方米）').fill('70.5');
@@ -115,10 +402,11 @@ test('five registrations can be reviewed by keyboard, and a concurrent edit lose
   // This flat does not exist, and the reply is prefilled.
   await page.getByRole('heading', { name: '3栋2单元999' }).waitFor();
   await page.getByText('名册上没有这一户').waitFor();
-  await page.keyboard.press('8');
+  await page.getByRole('button', { name: '没有这个房号' }).click();
+  await waitUntilReady();
   expect(await page.getByLabel('给业主的答复').inputValue()).toMatch(/没有这个房号/);
   await page.keyboard.press('Enter');
-  await page.getByText('都审完了').waitFor();
+  await page.getByText('都核对完了').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
   expect((await listClaims()).map(({ state, reason }) => reason ?? state)).toEqual([
@@ -149,10 +437,9 @@ test('a registration starts the roll, and the chair completes it without names',
 
   const { page, complaints, close } = await sitDown(browser, program, chair, `/c/${community}/claims`);
   const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).last().click();
-  await press('开始审核 (1)');
   await page.getByText('还没有名册。确认时').waitFor();
-  await press(/^名册漏了这户/);
-  await page.getByLabel('面积（平方米）').fill('80');
+  await expect(page.getByRole('button', { name: '确认，看下一份' })).toBeEnabled();
+  await page.keyboard.type('80');
   await page.keyboard.press('Enter');
   await page.getByText('3栋2单元101 已经确认').waitFor();
 

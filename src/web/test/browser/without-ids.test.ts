@@ -83,18 +83,16 @@ test('a poll is held with a roll that has no ID numbers', async ({ browser, prog
     const [member] = stage.members;
     if (!member) throw new Error('the stage has no member');
     const { page: first } = await sitDown(browser, program, member, `/c/${stage.community}/claims`);
-    await first.getByRole('button', { name: /^开始审核/ }).click();
-    await first.getByRole('button', { name: '查明了业主，补上姓名' }).click();
+    await first.getByRole('button', { name: '查明了业主，补上姓名', pressed: true }).waitFor();
     expect(await first.getByRole('button', { name: '加一位共有人' }).count()).toBe(0);
     expect(await first.getByLabel(/^权证号/).getAttribute('required')).not.toBeNull();
     expect(await first.locator('main').innerText()).not.toMatch(/没有就不填|原来的号码|才能合成一票/);
     await first.getByLabel(/^权证号/).fill('长房权字第1号');
     await first.getByRole('button', { name: '确认，看下一份' }).click();
-    await first.getByText('都审完了').waitFor();
+    await first.getByText('都核对完了').waitFor();
 
     const { page: second } = await sitDown(browser, program, stage.chair);
     await second.getByRole('link', { name: /去复核/ }).click();
-    await second.getByRole('button', { name: '打开这份登记' }).click();
     await second.getByRole('button', { name: '证明属实，准予投票' }).click();
     await second.getByText('复核通过。').waitFor();
     await inspect(second, 'second-review');

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** ID checks (核验记录): lists the advance identity checks and who performed them. The chair can revoke checks here. */
+/** ID checks (核验记录): lists who approved each owner, and how. The chair can revoke checks here. */
 import { ref, shallowRef } from 'vue';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -8,14 +8,14 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Page, RowOf } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
+import RecordTabs from '../claims/RecordTabs.vue';
 import { api, read } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import ListFrame from '../parts/ListFrame.vue';
-import RollTabs from '../roll/RollTabs.vue';
 import { tell } from '../told.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { TEXTS } from './words.ts';
+import { METHODS, TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 
@@ -49,7 +49,7 @@ const revoke = ({ check }: Row): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.list) }}</h1>
-  <RollTabs :community="community" />
+  <RecordTabs :community="community" />
   <ListFrame
     :key="listVersion"
     :page="loadPage"
@@ -72,7 +72,7 @@ const revoke = ({ check }: Row): Promise<void> =>
                 {{ t(room(row.unit)) }}<br />{{ row.name }}
               </td>
               <td>
-                {{ row.check.witness }}<br />{{ t(moment(row.check.checked_at)) }}
+                {{ row.check.witness }} · {{ t(METHODS[row.check.method]) }}<br />{{ t(moment(row.check.checked_at)) }}
               </td>
               <td>
                 {{ t(describeCheckState(row.check)) }}

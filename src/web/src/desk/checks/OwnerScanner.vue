@@ -8,6 +8,7 @@ import { useForm } from '../../base/form.ts';
 import { groupSerial } from '../../base/identity/check/offer.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import CameraView from '../../base/parts/CameraView.vue';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import QrCode from '../../base/QrCode.vue';
@@ -16,18 +17,29 @@ import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { quiet, tell } from '../told.ts';
+import { rolesIn, usePlace } from '../work.ts';
 import './checks.css';
-import { TEXTS } from './words.ts';
+import { readSerial } from './serial.ts';
+import { METHODS, TEXTS } from './words.ts';
 
-const { community } = defineProps<{ community: string }>();
+const { community, isForReviewer } = defineProps<{
+  community: string;
+  /** A reviewer who types the digits is usually on a video call, whereas a teller's camera has failed. */
+  isForReviewer?: boolean;
+}>();
 defineSlots<{ default?(): unknown }>();
 
 const SERIAL = /^\d{12}$/;
 const NOT_ON_ROLL: readonly string[] = ['check_not_on_roll', 'owner_deceased', 'owner_unknown'];
 const ROUTE = '/api/v1/communities/{community}/check-requests';
 
-const ownersLink = `${location.origin}/e/${community}#/check`;
+const ownersLink = `${location.origin}/e/${community}#/register`;
 const loadDecoder = (): Promise<typeof import('../../doors/decoder.ts')> => import('../../doors/decoder.ts');
+
+const LIVE_METHODS = ['in_person', 'video'] as const;
+/** Canvassers work at the door. */
+const offersVideo = rolesIn(usePlace().community.value).some((role) => role !== 'canvasser');
+const method = ref<(typeof LIVE_METHODS)[number] | ''>('in_person');
 
 const isScanning = ref(false);
 const cameraProblem = shallowRef<Bilingual>();
@@ -59,12 +71,16 @@ function readFrame(code: string | undefined): void {
     return;
   }
   lastScanned = code;
+  method.value = 'in_person';
   void send(() => lookUp(code));
 }
 
 function lookUpEnteredSerial(): void {
-  const serial = enteredSerial.value.normalize('NFKC').replace(/\D/g, '');
-  if (SERIAL.test(serial)) void send(() => lookUp(serial));
+  const serial = readSerial(enteredSerial.value);
+  if (!serial) return;
+
+  method.value = isForReviewer ? 'video' : 'in_person';
+  void send(() => lookUp(serial));
 }
 watch(enteredSerial, lookUpEnteredSerial);
 
@@ -87,8 +103,9 @@ function startOver(): void {
 
 const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> =>
   send(async () => {
-    const params = { path: { community }, header: key([decision, serial]) };
-    const { name } = await read(api.POST(`${ROUTE}/${decision}`, { params, body: { serial } }));
+    const body = { serial, method: method.value || 'in_person' } as const;
+    const params = { path: { community }, header: key([decision, body]) };
+    const { name } = await read(api.POST(`${ROUTE}/${decision}`, { params, body }));
     startOver();
     tell(decision === 'confirm' ? TEXTS.confirmed(name) : TEXTS.declined);
   });
@@ -104,6 +121,13 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       <span>{{ groupSerial(pendingOwner.serial) }}</span>
     </p>
     <p v-if="pendingOwner.owner_note" class="panel warn" role="alert">{{ t(pendingOwner.owner_note) }}</p>
+    <ChoiceField
+      v-if="offersVideo"
+      v-model="method"
+      class="inline"
+      :label="t(TEXTS.method)"
+      :choices="LIVE_METHODS.map((value) => ({ value, name: t(METHODS[value]) }))"
+    />
     <p class="row">
       <AppIcon :icon="IdCard" />{{ t(TEXTS.sameName) }}
     </p>
@@ -111,7 +135,7 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       <AppIcon :icon="UserRound" />{{ t(TEXTS.sameFace) }}
     </p>
     <p class="row">
-      <AppIcon :icon="Smartphone" />{{ t(TEXTS.ownPhone) }}
+      <AppIcon :icon="Smartphone" />{{ t(method === 'video' ? TEXTS.readOut : TEXTS.ownPhone) }}
     </p>
     <p class="note">
       <AppIcon :icon="Info" />{{ t(TEXTS.doNotDeliver) }}

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Check an owner (核验业主): lets tellers, canvassers and supervisors check owners between polls. */
+/** Check an owner (核验业主): lets tellers and canvassers check owners between polls. */
 import { t } from '../../i18n/index.ts';
 import RollTabs from '../roll/RollTabs.vue';
 import { TEXTS } from '../roll/words.ts';

@@ -1,9 +1,17 @@
+import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
+
+export const METHODS: Readonly<Record<Schema<'ApprovalMethod'>, Bilingual>> = {
+  in_person: bilingual('当面', 'In person'),
+  video: bilingual('视频', 'By video'),
+  call: bilingual('电话', 'By phone'),
+  photo: bilingual('照片', 'By photo'),
+};
 
 export const TEXTS = {
   how: bilingual(
-    '请业主在自己的手机上打开“当面核验”，您来扫他的码。核验一次，他以后就能自己投票。',
-    'Ask the owner to open the ID check on their own phone, and scan their QR code. They can then vote by themselves.',
+    '请业主在自己的手机上登记，选“当面或视频核对”，您来扫他的码。',
+    'Ask the owner to register on their own phone and choose a check in person or by video. Then scan their QR code.',
   ),
   ownersEntry: bilingual('业主找不到入口？请他扫这个码', 'Show the owner where to start'),
   scan: bilingual('扫码核验', 'Scan an owner’s code'),
@@ -25,6 +33,11 @@ export const TEXTS = {
     '扫的是本人手机上的码，不是别人发来的图',
     'The code is on their own phone, and is not a forwarded picture',
   ),
+  readOut: bilingual(
+    '数字是视频里的人念的，证件是原件，没有遮挡',
+    'The person on the call read out the digits, and showed the original ID uncovered',
+  ),
+  method: bilingual('怎么核对的？', 'How did you check?'),
   doNotDeliver: bilingual(
     '核验会记下您的姓名。这户的投票通知单，请让别人去印、去送。',
     'Your name will be recorded. Someone else must print and deliver this flat’s slip.',
@@ -34,8 +47,8 @@ export const TEXTS = {
   cancel: bilingual('返回', 'Back'),
   confirmed: (name: string): Bilingual =>
     bilingual(
-      `${name}已核验。请等他的手机显示“核验好了”。`,
-      `The identity of ${name} is confirmed. Wait until their phone shows the confirmation.`,
+      `${name}已核验。请等他的手机显示结果。`,
+      `The identity of ${name} is confirmed. Wait until their phone shows the result.`,
     ),
   declined: bilingual('没有通过，这个码已作废。', 'Declined. The code no longer works.'),
 

@@ -1,89 +1,111 @@
 <script setup lang="ts">
 /**
- * The form for approving or rejecting a registration. A digit key picks the decision and Enter submits it. The reply to
- * the owner is prefilled and can be edited.
+ * The form for a registration that would change the roll. A digit key picks the decision and Enter submits it. The
+ * reply to the owner is prefilled and can be edited.
  */
 import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue';
-import { Refused } from '../../base/api.ts';
-import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { hasSms } from '../../base/service.ts';
-import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { t } from '../../i18n/index.ts';
 import { useDraft } from '../draft.ts';
 import { useKeys } from '../keys.ts';
 import KeyHint from '../parts/KeyHint.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
 import UnusualValues from '../parts/UnusualValues.vue';
 import { linkToFlat } from '../roll/flats.ts';
-import { tell } from '../told.ts';
 import { usePlace } from '../work.ts';
-import { flatOf } from './claims.ts';
+import { flatOf, sendDecision, type Details } from './claims.ts';
 import { CONFIRMATIONS, isRejection, REJECTIONS, type Decision } from './decisions.ts';
 import OwnerFields from './OwnerFields.vue';
 import { confirmation, EMPTY_OWNER } from './owner.ts';
-import { DECISION_TEXTS, STATES } from './words.ts';
+import { findOutcomeOfApproval, type Outcome } from './queue.ts';
+import { DECISION_TEXTS } from './words.ts';
 
-const { community, details, version, isNameOnRoll } = defineProps<{
+const { community, details, version, isSeen, mayChangeRoll } = defineProps<{
   community: string;
-  details: Schema<'LookedAt'>;
+  details: Details;
   /** The claim's version, for `If-Match`. */
   version: string;
-  /** Whether the roll lists the applicant's name for this flat. */
-  isNameOnRoll: boolean;
+  /** Whether the reviewer has had a moment to see the photo and documents. */
+  isSeen: boolean;
+  mayChangeRoll: boolean;
 }>();
-const emit = defineEmits<{ decided: []; stale: [] }>();
+const emit = defineEmits<{ decided: [outcome: Outcome]; stale: [] }>();
+
+const DECISIONS = [...CONFIRMATIONS, ...REJECTIONS];
 
 const { fields, clear } = useDraft(`claim/${details.claim.id}`, { ...EMPTY_OWNER, value: '', answer: '' });
 /** The ID number is left out of the draft, so that it is never stored in the browser. */
 const idNumber = ref('');
-const chosen = computed(() => [...CONFIRMATIONS, ...REJECTIONS].find(({ value }) => value === fields.value));
+const chosen = computed(() => DECISIONS.find((option) => option.value === fields.value && isApplicable(option)));
 const isRejecting = computed(() => isRejection(fields.value));
 
 /** A flat that is on the roll cannot be added, and one that is not has no owners to change. */
 function isApplicable({ value }: Decision): boolean {
-  if (isRejection(value)) return true;
+  if (isRejection(value)) return details.claim.state === 'open';
+  if (!mayChangeRoll) return false;
   if (value === 'identifies') return details.is_owner_unknown;
   if (details.is_owner_unknown) return false;
   if (value === 'new_unit') return !details.on_roll;
-  return details.on_roll !== undefined && (value !== 'contact' || isNameOnRoll);
+  return details.on_roll !== undefined && (value !== 'contact' || details.is_name_on_roll);
 }
 
 const form = useTemplateRef<HTMLFormElement>('form');
-/** Focuses the first detail field, or else the submit button so that Enter submits the form. */
+/** Focuses the first detail field, or else the form, so that Enter submits it. */
 async function focusNextControl(): Promise<void> {
   await nextTick();
-  (
-    form.value?.querySelector<HTMLElement>('.details input, .details select') ??
-    form.value?.querySelector<HTMLElement>('[type=submit]')
-  )?.focus();
+  (form.value?.querySelector<HTMLElement>('.details input, .details select') ?? form.value)?.focus();
+}
+
+function select(decision: Decision): void {
+  // The default replies ask the owner to register again, but one who enrols a phone only has to send new photos.
+  const answer = details.enrolment && isRejection(decision.value) ? '' : decision.answer.zh;
+  if (fields.answer === '' || fields.answer === chosen.value?.answer.zh) fields.answer = answer;
+  fields.value = decision.value;
 }
 
 function choose(decision: Decision): void {
-  if (!isApplicable(decision)) return;
-  if (fields.answer === '' || fields.answer === chosen.value?.answer.zh) fields.answer = decision.answer.zh;
-  fields.value = decision.value;
+  select(decision);
   void focusNextControl();
 }
 
-const DECISIONS = [...CONFIRMATIONS, ...REJECTIONS];
 function chooseByKey(pressed: string): void {
   const decision = DECISIONS.find((option) => option.key === pressed && isApplicable(option));
   if (decision) choose(decision);
 }
-useKeys(Object.fromEntries(DECISIONS.map((option) => [option.key, () => chooseByKey(option.key)])));
-onMounted(() => fields.value && focusNextControl());
-
-// Preselect the decision if a listed owner only wants to change their phone number. The button is not focused, so
-// pressing Enter twice cannot approve an unread request.
-const [PHONE_ONLY] = CONFIRMATIONS;
-onMounted(() => {
-  if (fields.value || !details.claim.is_phone_change || !PHONE_ONLY || !isApplicable(PHONE_ONLY)) return;
-  Object.assign(fields, { value: PHONE_ONLY.value, answer: PHONE_ONLY.answer.zh });
+useKeys({
+  ...Object.fromEntries(DECISIONS.map((option) => [option.key, () => chooseByKey(option.key)])),
+  enter: ({ repeat }) => repeat || form.value?.querySelector<HTMLElement>('[type=submit]')?.click(),
 });
+
+function ignoreHeldKey(event: KeyboardEvent): void {
+  if (event.repeat) event.preventDefault();
+}
+
+/** Only the documents tell a buyer from a co-owner. A missing flat without any is more likely a mistyped address. */
+function findLikelyDecision(): string {
+  if (details.claim.is_phone_change) return 'contact';
+  if (details.is_owner_unknown) return 'identifies';
+  return !details.base || details.files.length > 0 ? 'new_unit' : '';
+}
+
+onMounted(async () => {
+  const likely = CONFIRMATIONS.find(({ value }) => value === findLikelyDecision());
+  if (!chosen.value && likely && isApplicable(likely)) select(likely);
+
+  await nextTick();
+  form.value?.querySelector<HTMLElement>('.details [required]')?.focus({ preventScroll: true });
+});
+
+const groups = computed(() =>
+  [
+    { name: DECISION_TEXTS.confirm, options: CONFIRMATIONS.filter(isApplicable) },
+    { name: DECISION_TEXTS.reject, options: REJECTIONS.filter(isApplicable) },
+  ].filter(({ options }) => options.length > 0),
+);
 
 const isPhoneChange = computed(() => details.claim.is_phone_change && fields.value === 'contact');
 const sendLabel = computed(() => {
@@ -93,7 +115,7 @@ const sendLabel = computed(() => {
 
 const context = usePlace();
 const consequences = computed(() => {
-  if (isRejecting.value) return [DECISION_TEXTS.final];
+  if (isRejecting.value) return [details.enrolment ? DECISION_TEXTS.mayRetry : DECISION_TEXTS.final];
   if (fields.value === 'contact') return hasSms() ? [DECISION_TEXTS.phoneUse] : [];
 
   const states = context.community.value?.polls.map(({ state }) => state) ?? [];
@@ -117,66 +139,33 @@ const confirmed = ref<Schema<'UnusualValue'>[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
 const decide = (): Promise<void> =>
   send(async () => {
-    const { answer, value } = fields;
-    const path = { community, claim: details.claim.id };
-
-    try {
-      if (isRejecting.value) {
-        const body = { reason: value, answer };
-        await read(
-          api.POST('/api/v1/communities/{community}/claims/{claim}/reject', {
-            params: { path, header: { 'If-Match': version, ...key(body) } },
-            body,
-          }),
-        );
-      } else {
-        const body = {
+    const reply = fields.answer.trim() ? { answer: fields.answer } : {};
+    const body = isRejecting.value
+      ? { reason: fields.value, ...reply }
+      : {
           ...(details.base !== undefined && { base: details.base }),
-          becomes: value,
-          answer,
+          becomes: fields.value,
+          ...reply,
           ...confirmation(fields, idNumber.value),
           ...(confirmed.value.length > 0 && { confirm: confirmed.value }),
         };
-        await read(
-          api.POST('/api/v1/communities/{community}/claims/{claim}/confirm', {
-            params: { path, header: { 'If-Match': version, ...key(body) } },
-            body,
-          }),
-        );
-      }
-    } catch (reason) {
-      // A colleague changed the registration or the roll first. Show the latest version and keep the user's input.
-      if (reason instanceof Refused && ['stale', 'claim_decided'].includes(reason.code)) return emit('stale');
-      throw reason;
-    }
+    // The user's input stays, so that she can send it again after seeing what changed.
+    if (!(await sendDecision(community, { value: details, version }, body, key))) return emit('stale');
 
-    const flat = room(flatOf(details.claim));
-    const outcome = STATES[isRejecting.value ? 'rejected' : 'confirmed'];
-    tell(bilingual(`${flat.zh} ${outcome.zh}`, `${flat.en}: ${outcome.en}`));
+    emit('decided', isRejecting.value ? 'rejected' : findOutcomeOfApproval(details));
     clear();
-    emit('decided');
   });
 </script>
 
 <template>
-  <form ref="form" @submit.prevent="decide">
-    <h2>{{ t(DECISION_TEXTS.heading) }}</h2>
-    <p v-if="details.on_roll && !details.is_owner_unknown && !isNameOnRoll">
-      <RouterLink :to="linkToFlat(community, flatOf(details.claim))">{{ t(DECISION_TEXTS.misspeltName) }}</RouterLink>
-    </p>
-    <div
-      v-for="group in [
-        { name: DECISION_TEXTS.confirm, all: CONFIRMATIONS },
-        { name: DECISION_TEXTS.reject, all: REJECTIONS },
-      ]"
-      :key="group.name.zh"
-      class="decisions"
-      role="group"
-      :aria-label="t(group.name)"
-    >
+  <form ref="form" class="decision-form" tabindex="-1" @submit.prevent="decide" @keydown.enter="ignoreHeldKey">
+    <p v-if="!mayChangeRoll" class="panel">{{ t(DECISION_TEXTS.onlyTeam) }}</p>
+    <p v-else-if="details.is_name_on_roll"><b>{{ t(DECISION_TEXTS.checkPapers) }}</b></p>
+    <p v-else-if="details.files.length === 0"><b>{{ t(DECISION_TEXTS.noFiles) }}</b></p>
+    <div v-for="group in groups" :key="group.name.zh" class="decisions" role="group" :aria-label="t(group.name)">
       <p>{{ t(group.name) }}</p>
       <button
-        v-for="option in group.all.filter(isApplicable)"
+        v-for="option in group.options"
         :key="option.value"
         type="button"
         class="small-button"
@@ -185,12 +174,10 @@ const decide = (): Promise<void> =>
       >
         {{ t(option.name) }}<KeyHint :name="option.key" />
       </button>
-      <small v-if="group.all === CONFIRMATIONS && details.on_roll">
-        {{ ' ' }}<RouterLink :to="linkToFlat(community, flatOf(details.claim))">
-          {{ t(DECISION_TEXTS.areaElsewhere) }}
-        </RouterLink>
-      </small>
     </div>
+    <p v-if="mayChangeRoll && details.on_roll && !details.is_owner_unknown && !details.is_name_on_roll" class="small">
+      <RouterLink :to="linkToFlat(community, flatOf(details.claim))">{{ t(DECISION_TEXTS.misspeltName) }}</RouterLink>
+    </p>
     <!-- This wrapper confines the sticky bar, so that it never covers the choices above. -->
     <div v-if="chosen">
       <OwnerFields
@@ -207,10 +194,11 @@ const decide = (): Promise<void> =>
         :label="t(DECISION_TEXTS.answer)"
         :lines="2"
         :most="500"
+        optional
         :wrong="wrong['answer']"
       />
       <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(t).join(' ') }}</p>
-      <PhoneChangeNote v-if="!isRejecting && details.on_roll && !details.is_owner_unknown" />
+      <PhoneChangeNote v-if="!isRejecting && details.on_roll && !details.is_owner_unknown && details.claimant?.phone" />
       <div class="kept">
         <FormProblem :problem="problem" />
         <UnusualValues
@@ -219,7 +207,7 @@ const decide = (): Promise<void> =>
           :values="JSON.stringify([fields.value, confirmation(fields, idNumber)])"
         />
         <div class="decide">
-          <button type="submit" class="button" :class="isRejecting ? 'danger' : 'main'" :disabled="sending">
+          <button type="submit" class="button" :class="isRejecting ? 'danger' : 'main'" :disabled="!isSeen || sending">
             {{ t(sendLabel) }}
           </button>
           <!-- The decision is preselected, so the warning must be visible next to the button. -->

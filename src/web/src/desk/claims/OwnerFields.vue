@@ -24,21 +24,21 @@ const id = useId();
   <!-- eslint-disable vue/no-mutating-props -- the form's own fields, which are reactive -->
   <div class="details">
     <template v-if="becomes === 'new_unit'">
+      <TextField v-model="fields.area" :label="t(DECISION_TEXTS.area)" :wrong="wrong['unit/area_centi_m2']" />
       <p class="field">
         <label :for="`${id}-use`">{{ t(DECISION_TEXTS.use) }}</label>
         <select :id="`${id}-use`" v-model="fields.use">
           <option v-for="(name, value) in USES" :key="value" :value="value">{{ t(name) }}</option>
         </select>
       </p>
-      <TextField v-model="fields.area" :label="t(DECISION_TEXTS.area)" :wrong="wrong['unit/area_centi_m2']" />
-      <p class="field">
+      <p class="field whole-row">
         <label :for="`${id}-basis`">{{ t(DECISION_TEXTS.areaBasis) }}</label>
         <select :id="`${id}-basis`" v-model="fields.areaBasis">
           <option v-for="basis in AREA_BASES" :key="basis.value" :value="basis.value">{{ t(basis.name) }}</option>
         </select>
       </p>
     </template>
-    <p v-if="becomes === 'replaces' && holders.length > 1" class="field">
+    <p v-if="becomes === 'replaces' && holders.length > 1" class="field whole-row">
       <label :for="`${id}-instead`">{{ t(DECISION_TEXTS.insteadOf) }}</label>
       <select :id="`${id}-instead`" v-model="fields.insteadOf">
         <option value="">{{ t(DECISION_TEXTS.everybody) }}</option>
@@ -47,6 +47,7 @@ const id = useId();
     </p>
     <TextField
       v-model="idNumber"
+      class="whole-row"
       :label="t(DECISION_TEXTS.idNumber)"
       :hint="t(DECISION_TEXTS.idHint)"
       :most="40"
@@ -55,6 +56,7 @@ const id = useId();
     />
     <TextField
       v-model="fields.certificate"
+      class="whole-row"
       :label="t(needsCertificate ? DECISION_TEXTS.requiredCertificate : DECISION_TEXTS.certificate)"
       :most="60"
       :optional="!needsCertificate"

@@ -7,12 +7,13 @@ import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
-import { REJECTIONS } from './decisions.ts';
+import type { Details } from './claims.ts';
+import { listRejections } from './decisions.ts';
 import { DECISION_TEXTS } from './words.ts';
 
-const { community, claim, version } = defineProps<{
+const { community, details, version } = defineProps<{
   community: string;
-  claim: string;
+  details: Details;
   /** The claim's version, for `If-Match`. */
   version: string;
 }>();
@@ -22,9 +23,9 @@ const reason = ref('');
 const answer = ref('');
 
 async function undo(key: Form['key']): Promise<void> {
-  const body = { reason: reason.value, answer: answer.value, undo: true };
+  const body = { reason: reason.value, ...(answer.value.trim() && { answer: answer.value }), undo: true };
   await api.POST('/api/v1/communities/{community}/claims/{claim}/reject', {
-    params: { path: { community, claim }, header: { 'If-Match': version, ...key(body) } },
+    params: { path: { community, claim: details.claim.id }, header: { 'If-Match': version, ...key(body) } },
     body,
   });
 }
@@ -40,13 +41,20 @@ async function undo(key: Form['key']): Promise<void> {
     @close="$emit('close')"
     @done="$emit('done')"
   >
-    <p class="panel warn">{{ t(DECISION_TEXTS.undoEffect) }}</p>
+    <p class="panel warn">{{ t(details.can_undo ? DECISION_TEXTS.undoEffect : DECISION_TEXTS.undoApprovalEffect) }}</p>
     <ChoiceField
       v-model="reason"
       :label="t(DECISION_TEXTS.undoReason)"
-      :choices="REJECTIONS.map(({ value, name }) => ({ value, name: t(name) }))"
+      :choices="listRejections(details).map(({ value, name }) => ({ value, name: t(name) }))"
       :wrong="wrong['reason']"
     />
-    <TextField v-model="answer" :label="t(DECISION_TEXTS.answer)" :lines="2" :most="500" :wrong="wrong['answer']" />
+    <TextField
+      v-model="answer"
+      :label="t(DECISION_TEXTS.answer)"
+      :lines="2"
+      :most="500"
+      optional
+      :wrong="wrong['answer']"
+    />
   </FormDialog>
 </template>

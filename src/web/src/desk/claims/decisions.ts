@@ -1,5 +1,6 @@
 /** The possible decisions on a registration, each with a keyboard shortcut and a default reply. */
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import type { Details } from './claims.ts';
 
 export interface Decision {
   /** Sent as `becomes` in a confirmation, or as `reason` in a rejection. */
@@ -101,5 +102,20 @@ export const REJECTIONS: readonly Decision[] = [
     answer: bilingual('名册上已经是对的，不用改。', 'The roll is already correct.'),
   },
 ];
+
+/** The reasons for rejecting a listed owner's photo. Her page explains each one, so they need no reply. */
+export const PHOTO_REJECTIONS: readonly Omit<Decision, 'answer'>[] = [
+  { value: 'unreadable', key: '1', name: bilingual('看不清', 'Not legible') },
+  { value: 'not_proven', key: '2', name: bilingual('不是原件', 'Not the original') },
+  { value: 'other_holder', key: '3', name: bilingual('对不上', 'Does not match') },
+];
+
+/** Lists the reasons that fit a registration which has been decided. */
+export const listRejections = ({
+  enrolment,
+  is_name_on_roll: isListed,
+  can_undo: hasChangedRoll,
+}: Details): readonly Omit<Decision, 'answer'>[] =>
+  enrolment && isListed && !hasChangedRoll ? PHOTO_REJECTIONS : REJECTIONS;
 
 export const isRejection = (value: string): boolean => REJECTIONS.some((rejection) => rejection.value === value);

@@ -5,9 +5,23 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'claims',
     of: 'community',
-    name: bilingual('登记与更正', 'Owner registrations'),
+    name: bilingual('核对登记', 'Registrations'),
     roles: ['chair', 'member', 'supervisor'],
-    load: () => import('./ClaimsScreen.vue'),
+    load: () => import('./QueueScreen.vue'),
+  },
+  {
+    path: 'claims/all',
+    of: 'community',
+    name: bilingual('全部登记', 'All registrations'),
+    roles: ['chair', 'member', 'supervisor'],
+    load: () => import('./AllClaimsScreen.vue'),
+  },
+  {
+    path: 'claims/live',
+    of: 'community',
+    name: bilingual('当面或视频核对', 'Check in person or by video'),
+    roles: ['chair', 'member', 'supervisor'],
+    load: () => import('./LiveScreen.vue'),
   },
   {
     path: 'heirs',

@@ -45,7 +45,7 @@ export const ENTRIES: readonly Entry[] = [
     name: bilingual('业主名册', 'Owners'),
     icon: Users,
     group: PREPARATION_GROUP,
-    tabs: ['roll', 'roll/voters', 'roll/import', 'claims', 'heirs'],
+    tabs: ['roll', 'roll/voters', 'claims', 'roll/import', 'heirs'],
   },
   {
     name: bilingual('表决事项', 'Ballot'),

@@ -13,6 +13,7 @@ import { openDueNotices } from '../notices/open-due.ts';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
+import '../parts/review.css';
 import './candidates.css';
 import DoubtList from './DoubtList.vue';
 import { TEXTS as LIST_TEXTS } from './list-words.ts';

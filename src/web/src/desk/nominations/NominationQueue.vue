@@ -43,7 +43,7 @@ function nameOf({ name, number }: Nomination): string {
 </script>
 
 <template>
-  <nav class="card nomination-queue" :aria-label="t(TEXTS.all)">
+  <nav class="card review-queue nomination-queue" :aria-label="t(TEXTS.all)">
     <section v-for="group in groups" :key="group">
       <h2>{{ t(QUEUE_GROUPS[group]) }} {{ countGroup(group) }}</h2>
       <FormRows

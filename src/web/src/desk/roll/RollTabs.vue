@@ -18,8 +18,7 @@ const TABS = [
   { path: '/versions', name: TEXTS.versions, hiddenFrom: ['canvasser'] },
   { path: '/namesakes', name: TEXTS.namesakes, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
   { path: '/overlaps', name: TEXTS.overlaps, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
-  { path: '/checks', name: TEXTS.checks, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
-  { path: '/check-owner', name: TEXTS.checkOwner, hiddenFrom: ['chair', 'member', 'auditor'] },
+  { path: '/check-owner', name: TEXTS.checkOwner, hiddenFrom: ['chair', 'member', 'supervisor', 'auditor'] },
 ] as const;
 
 const tabs = computed(() => {

@@ -20,7 +20,8 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'roll/checks',
     of: 'community',
-    name: bilingual('名册：核验记录', 'Roll: ID checks'),
+    below: 'claims',
+    name: bilingual('核验记录', 'ID checks'),
     roles: ['chair', 'member', 'supervisor'],
     load: () => import('../checks/ChecksScreen.vue'),
   },
@@ -28,7 +29,7 @@ export const SCREENS: readonly Screen[] = [
     path: 'roll/check-owner',
     of: 'community',
     name: bilingual('名册：核验业主', 'Roll: check an owner'),
-    roles: ['supervisor', 'teller', 'canvasser'],
+    roles: ['teller', 'canvasser'],
     load: () => import('../checks/ScanScreen.vue'),
   },
   {

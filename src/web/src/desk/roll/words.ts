@@ -106,7 +106,6 @@ export const TEXTS = {
   voters: bilingual('谁算一票', 'Who has a vote'),
   versions: bilingual('版本和改动', 'Versions'),
   namesakes: bilingual('同名业主', 'Namesakes'),
-  checks: bilingual('核验记录', 'ID checks'),
   checkOwner: bilingual('核验业主', 'Check an owner'),
   overlaps: bilingual('产权人部分相同', 'Overlapping ownership'),
   building: bilingual('楼栋', 'Building'),

@@ -1,0 +1,73 @@
+<script setup lang="ts">
+/** What became of a registration, with the second review and the way to undo an approval. */
+import { computed, ref } from 'vue';
+import { describeCheckState } from '../../base/identity/check/state.ts';
+import { t } from '../../i18n/index.ts';
+import { moment } from '../calendar.ts';
+import { METHODS } from '../checks/words.ts';
+import SecondReview from '../owner-changes/SecondReview.vue';
+import type { Details } from './claims.ts';
+import { listRejections } from './decisions.ts';
+import UndoDialog from './UndoDialog.vue';
+import { DECISION_TEXTS, STATES, TEXTS } from './words.ts';
+
+const { details, mayChangeRoll } = defineProps<{
+  community: string;
+  details: Details;
+  /** The claim's version, for `If-Match`. */
+  version: string;
+  mayChangeRoll: boolean;
+}>();
+const emit = defineEmits<{ changed: [] }>();
+
+const reason = computed(() => listRejections(details).find(({ value }) => value === details.claim.reason)?.name);
+const canUndo = computed<boolean>(() => (details.can_undo ? mayChangeRoll : details.enrolment?.stage === 'enrolled'));
+
+const isUndoing = ref(false);
+function finishUndoing(): void {
+  isUndoing.value = false;
+  emit('changed');
+}
+</script>
+
+<template>
+  <div>
+    <p>
+      <strong>
+        {{ t(details.enrolment?.stage === 'needs_photo' ? TEXTS.needsPhoto : STATES[details.claim.state]) }}
+      </strong>
+      <template v-if="reason"> · {{ t(reason) }}</template>
+      <small v-if="details.claim.decided_at">
+        {{ ' ' }}{{ t(moment(details.claim.decided_at)) }}
+      </small>
+    </p>
+    <p v-if="details.claim.state === 'open' && !details.enrolment">{{ t(DECISION_TEXTS.onlyTeam) }}</p>
+    <p v-if="details.claimant?.answer">
+      {{ t(TEXTS.answered) }}
+      <span class="text" lang="zh-CN">{{ details.claimant.answer }}</span>
+    </p>
+    <ul v-if="details.enrolment?.checks.length" class="lines">
+      <li v-for="check in details.enrolment.checks" :key="check.id">
+        {{ check.witness }} · {{ t(METHODS[check.method]) }} · {{ t(describeCheckState(check)) }}
+      </li>
+    </ul>
+
+    <SecondReview
+      v-if="details.second_review"
+      :community="community"
+      :subject="{ claim: details.claim.id }"
+      :review="details.second_review"
+      :may-decide="mayChangeRoll"
+      @reviewed="$emit('changed')"
+    />
+    <button v-if="canUndo" type="button" class="quiet" @click="isUndoing = true">{{ t(DECISION_TEXTS.undo) }}</button>
+    <UndoDialog
+      v-if="isUndoing"
+      :community="community"
+      :details="details"
+      :version="version"
+      @close="isUndoing = false"
+      @done="finishUndoing"
+    />
+  </div>
+</template>
