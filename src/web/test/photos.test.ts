@@ -1,5 +1,6 @@
 /** Tests what becomes of a file between being chosen and being uploaded. */
 import { expect, it, vi } from 'vitest';
+import { explainUnusablePhoto } from '../src/doors/photo.ts';
 import { useFileChoice } from '../src/public/parts/file-choice.ts';
 import { prepared } from '../src/public/parts/photo.ts';
 
@@ -33,6 +34,14 @@ it('redraws a photo, unless the canvas returns white', async () => {
   expect(await prepared(PHOTO)).toBe(PHOTO);
 });
 
+it('sends a canvasser to another browser only if the canvas is blocked', async () => {
+  stubBrowser({ shade: 255 });
+  expect((await explainUnusablePhoto(PHOTO)).en).toContain('different browser');
+
+  stubBrowser({ canDecode: false });
+  expect((await explainUnusablePhoto(PHOTO)).en).toContain('take another');
+});
+
 const DEED = '%PDF-1.4\n1 0 obj\nendobj\n%%EOF\n\0\0';
 
 /** Returns the type of the file that was taken, or the complaint. */
@@ -51,6 +60,16 @@ it.each([
 ])('judges %s by its content', async (_name, content, type, outcome) => {
   stubBrowser({ canDecode: false });
   expect(await choose(content, type, 'documents')).toContain(outcome);
+});
+
+it.each([
+  ['GIF', 'GIF89a......', 'format cannot be used'],
+  ['BMP', 'BM..........', 'format cannot be used'],
+  ['SVG', '<svg xmlns="http://www.w3.org/2000/svg"/>', 'format cannot be used'],
+  ['WebP', 'RIFF\n...WEBP', 'image/original'],
+])('without a canvas, sends a %s only if the server reads it', async (_name, content, outcome) => {
+  stubBrowser({ shade: 255 });
+  expect(await choose(content, 'image/original', 'photos')).toContain(outcome);
 });
 
 it('takes a photo without a type, but no PDF in place of a photo', async () => {

@@ -8,7 +8,7 @@ import TextField from '../base/parts/TextField.vue';
 import type { Schema } from '../base/query.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
 import type { Note } from './doors.ts';
-import { encodePhoto } from './photo.ts';
+import { encodePhoto, explainUnusablePhoto } from './photo.ts';
 import SignaturePad from './SignaturePad.vue';
 import { OUTCOMES, RELATIONS, SIGNATURES, TEXTS } from './words.ts';
 
@@ -34,7 +34,7 @@ async function takePhoto(event: Event): Promise<void> {
   encoding.value = true;
   photo.value = await encodePhoto(file);
   encoding.value = false;
-  complaint.value = photo.value ? undefined : TEXTS.photoBad;
+  complaint.value = photo.value ? undefined : await explainUnusablePhoto(file);
 }
 
 function submit(): void {

@@ -144,6 +144,10 @@ export const TEXTS = {
   ),
   photoNeeded: bilingual('这样送达，按规定要拍一张照片。', 'The rules require a photo of this kind of delivery.'),
   photoBad: bilingual('这张照片用不了，请重拍。', 'This photo cannot be used; take another.'),
+  canvasBlocked: bilingual(
+    '这个浏览器处理不了照片，重拍也没有用。请先上传已有的记录，再换一个浏览器打开。',
+    'This browser cannot process photos, so a retake will not help. Upload your records, then use a different browser.',
+  ),
   save: bilingual('记下', 'Save'),
   day: bilingual('哪一天', 'Which day'),
   hour: bilingual('什么时候', 'When'),
