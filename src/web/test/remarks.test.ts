@@ -33,6 +33,12 @@ describe('beside a result', () => {
     expect(remarksOf(report).filter(({ zh }) => zh.includes('丢了'))).toEqual([]);
   });
 
+  it.each(['full', 'public'])('how many counted ballots rest on each proof, in the %s record', async (edition) => {
+    const report = await view(`v4-registered-${edition}.zip`);
+    told(remarksOf(report), '核对证件照片 1 人，两位工作人员核对本人（不用通知单） 1 人', '1 by a photo of the ID, 1 by two live ID checks');
+    expect(warningsOf(report).filter(({ zh }) => zh.includes('照片'))).toEqual([]);
+  });
+
   it('that the weak way to recognise voters is weak', async () => {
     told(remarksOf(await view('remarks-the_weak_way_to_recognise_voters_is_called_so.zip')), '知道这四位的人都能冒充', 'are weak proof');
   });

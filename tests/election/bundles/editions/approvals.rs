@@ -5,9 +5,7 @@ use yepiao::election::channels::approval::{Approvals, Link, Method};
 use yepiao::election::record::{AuditedRecord, files};
 use yepiao::election::rules::Identification;
 
-use super::draft::{
-    Draft, audit_editions, proposal, read_payload, sign_again, version_3, zip_editions,
-};
+use super::draft::{Draft, audit_editions, read_payload, sign_again, version_3, zip_editions};
 use super::honest::verify;
 use crate::bundles::scenario::{Bundle, Scenario, failed_checks};
 use crate::bundles::workspace::{Workspace, strip_whitespace};
@@ -69,7 +67,9 @@ fn forge(world: &World, [from, to]: [&str; 2], change: impl FnOnce(&mut Value)) 
 fn assert_refused(case: &str, audited: &AuditedRecord, fault: &str) {
     let findings = audited.report.checks.iter().flat_map(|check| &check.findings);
     let findings: Vec<String> = findings.map(|finding| finding.fault.to_string()).collect();
-    assert_eq!(failed_checks(audited), ["annex"], "{case}: {findings:?}");
+    // If the lines cannot be read, the checks that need them fail too, but without a finding.
+    assert_eq!(failed_checks(audited).first().map(String::as_str), Some("annex"), "{case}");
+    assert!(!findings.is_empty(), "{case}");
     assert!(findings.iter().all(|finding| finding.contains(fault)), "{case}: {findings:?}");
 }
 
@@ -173,7 +173,9 @@ fn both_editions_refuse_a_photo_on_paper_or_against_the_rules() {
         assert_refused("on paper", &audited, ON_PAPER);
     }
 
-    let bundle = Draft::new(register(&proposal())).publish();
+    let rules = vec![(r#""official"]"#, r#""official", "two_witnesses"]"#)];
+    let world = World::with(Setup { rules, agenda: version_3, ..Setup::default() });
+    let bundle = Draft::new(register(&world)).publish();
     for audited in audit_editions("forbidden-photo", &bundle) {
         assert_refused("forbidden", &audited, "the rule set does not allow this ID method");
     }
