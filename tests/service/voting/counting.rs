@@ -4,6 +4,8 @@
 
 use yepiao::election::record::RecordStage;
 
+use crate::builders::enrolments::{PhoneVote, repair_agenda};
+use crate::builders::identity_checks::{owner, write_roll};
 use crate::builders::notices::begun;
 use crate::builders::polls::step;
 use crate::builders::trustees::falsify_share;
@@ -619,7 +621,55 @@ fn a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority(server: &Server
     assert_eq!(item["readings"]["by_rule"]["verdict"], "no_decision");
 }
 
+fn the_result_counts_the_ballots_that_rest_on_each_proof(server: &Server) {
+    let mut vote = PhoneVote::new(server, 5);
+    for voter in [1, 2] {
+        vote.open.vote_by_phone(&vote.open.voters[voter], &vote.enrol(&owner(voter)));
+    }
+    let absent = vote.enrol_without_slip(&owner(3));
+    vote.open.vote_by_phone(&vote.open.fetch_link(&absent), &absent);
+    vote.open.votes(&vote.open.poll.appoints("teller"), 4, 0, 1);
+    vote.open.count_and_publish();
+
+    let counts = json!([
+        { "level": "witness", "ballots": 1 },
+        { "level": "photo", "ballots": 2 },
+        { "level": "two_witnesses", "ballots": 1 },
+    ]);
+    assert_eq!(vote.open.verified_exact_result()["id_methods"], counts);
+    assert_eq!(server.get(&vote.open.path("result")).ok(200)["id_methods"], counts);
+}
+
+fn the_public_rules_omit_photos_if_the_poll_hires_the_property_company(server: &Server) {
+    let mut hire =
+        json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘" }]);
+    hire[0]["meaning"] = json!({ "company_decision": "hire" });
+
+    let operator = server.operator();
+    let mut waited = 0;
+    for (agenda, has_photo) in [(repair_agenda(), true), (hire, false)] {
+        let poll = Announced::by(
+            server,
+            &server.sign_in(&operator.login, PASSWORD),
+            waited,
+            &write_roll(3),
+            &agenda,
+            &[],
+        );
+        waited = poll.waited;
+
+        let rules = server.get(&format!("/api/v1/public/polls/{}/rules", poll.poll)).ok(200);
+        let mut rules = rules["rules"].as_array().unwrap().iter();
+        let rule = rules.find(|rule| rule["key"] == "identity_level").unwrap();
+        let levels = rule["value"].as_array().unwrap();
+        assert!(levels.contains(&json!("two_witnesses")), "{rule}");
+        assert_eq!(levels.contains(&json!("photo")), has_photo, "{rule}");
+    }
+}
+
 stories!(
+    the_result_counts_the_ballots_that_rest_on_each_proof,
+    the_public_rules_omit_photos_if_the_poll_hires_the_property_company,
     two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named,
     a_poll_cancelled_during_voting_has_a_record_without_a_result,
     a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted,

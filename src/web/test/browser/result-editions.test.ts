@@ -50,6 +50,16 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
   const openScreen = (person: Person, screen: string): Promise<Page> =>
     consoles.open(person, `/c/${stage.community}/p/${stage.poll}/${screen}`);
 
+  await test.step('an owner registers, and is rejected', async () => {
+    const body = { unit: { building: '3', stair: '2', room: OWNERS[0][0] }, name: OWNERS[0][1], way: 'live' };
+    await program.ok('POST', `/api/v1/public/communities/${stage.community}/claims`, { body });
+
+    const claims = `/api/v1/communities/${stage.community}/claims`;
+    const { items } = await stage.chair.ok<{ items: [{ id: string }] }>('GET', claims);
+    const claim = `${claims}/${items[0].id}`;
+    await stage.chair.change('POST', `${claim}/reject`, { reason: 'unreadable' }, `${claim}/look`, 'POST');
+  });
+
   await test.step('the turnout is rounded while voting is open', async () => {
     await voting.vote(8, choose(8));
     await reader.visit('#/turnout', USUAL_PHONE, async (page) => {
@@ -70,6 +80,8 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
       await page.getByRole('heading', { name: '表决有效：5 人当选，1 项通过' }).waitFor();
       await shoot(page, 'public-edition-360');
       expect(await page.locator('.panel.warn, .panel.bad').count()).toBe(0);
+      await page.getByText('怎样核验是不是本人：短信验证码 8 人。').waitFor();
+      await page.getByText('已通过 0 份，等待核对 0 份，没有通过 1 份。').waitFor();
 
       await page.getByText('看其余 1 位候选人').click();
       const rows = await readLines(page.locator('.ranking > li'));

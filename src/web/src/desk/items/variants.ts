@@ -149,7 +149,7 @@ export function listValues(key: string, place: Place | undefined): [value: strin
 }
 
 /** The methods of verifying identity. A poll can allow more than one. */
-export const ID_METHODS = ['sms', 'witness', 'official', 'digits'] as const;
+export const ID_METHODS = ['sms', 'witness', 'official', 'digits', 'photo', 'two_witnesses'] as const;
 
 /** The labels and allowed ranges of the numeric fields in rules. */
 export const NUMBERS: Readonly<

@@ -46,7 +46,9 @@ const CHANNELS: Readonly<Record<Ballot['channel'], Bilingual>> = {
 };
 const LEVELS: Readonly<Record<Ballot['level'], Bilingual>> = {
   sms: bilingual('短信验证码', 'SMS code'),
-  witness: bilingual('当面核验', 'in person'),
+  witness: bilingual('一位工作人员核对本人', 'one live ID check'),
+  photo: bilingual('核对证件照片', 'photo of the ID'),
+  two_witnesses: bilingual('两位工作人员核对本人（不用通知单）', 'two live ID checks instead of the slip'),
   official: bilingual('实名认证', 'real-name service'),
   digits: bilingual('证件号码后四位', 'last four digits of the ID number'),
 };

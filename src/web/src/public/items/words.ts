@@ -134,6 +134,8 @@ export const VALUES: Readonly<Record<string, Said>> = {
   witness: said('工作人员当面看证件', 'an ID check by staff'),
   official: said('官方实名认证', 'an official real-name service'),
   digits: said('证件号后四位（较弱）', 'the last four digits of the ID (weak)'),
+  photo: said('工作人员核对证件照片', 'a photo of the ID that staff approve'),
+  two_witnesses: said('两位工作人员核对本人（不用通知单）', 'live ID checks by two staff members instead of the slip'),
   people_and_area: said('参加人数和面积', 'turnout by number of owners and area'),
   nothing: said('不公布', 'nothing'),
 };

@@ -12,27 +12,32 @@ import RoundLinks from '../parts/RoundLinks.vue';
 import { linkTo, pollId } from '../place.ts';
 import { address, now, path, type Poll } from '../poll.ts';
 import { has, takesObjections } from '../states.ts';
+import { describeRegistrations } from './id-methods.ts';
 import { tiedElection } from './lot.ts';
 import ResultView from './ResultView.vue';
 import type { Result } from './shape.ts';
 import TieLotView from './TieLotView.vue';
 import { objectUntil, unanswered, W } from './words.ts';
 
-defineProps<{ poll: Poll }>();
+const { poll } = defineProps<{ poll: Poll }>();
 const asked = ask(async () => {
-  const result = await json<Result>(path('result'), { fresh: true });
+  const [result, registrations] = await Promise.all([
+    json<Result>(path('result'), { fresh: true }),
+    poll.paper_only ? undefined : json<Schema<'RegistrationCounts'>>(path('registrations')).then(describeRegistrations),
+  ]);
   const tied = tiedElection(result);
   // There is no lot where the rules have the owners vote again, and before it is announced.
-  return { result, tied, lot: tied ? await orNone(json<Schema<'TieLot'>>(path('tie-lot'))) : null };
+  return { result, registrations, tied, lot: tied ? await orNone(json<Schema<'TieLot'>>(path('tie-lot'))) : null };
 });
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { result, tied, lot } }" :asked="asked">
+  <AskedPart v-slot="{ value: { result, registrations, tied, lot } }" :asked="asked">
     <ResultView :result="result" :poll="poll" :lot="lot">
       <template #urgent>
         <p v-if="result.objections_unanswered > 0" class="panel warn"><a :href="linkTo('objections')">{{ say(unanswered(result.objections_unanswered)) }}</a></p>
       </template>
+      <template #registrations><p v-if="registrations" class="soft small">{{ say(registrations) }}</p></template>
       <RoundLinks v-if="poll.run_off || poll.follows || poll.repeated_by" :poll="poll" />
       <TieLotView v-if="tied && lot" :lot="lot" :item="tied" />
       <div class="card result-ways">

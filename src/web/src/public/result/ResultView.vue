@@ -17,6 +17,7 @@ import CommitteeResult from './CommitteeResult.vue';
 import { isProvisional, summarizeResult } from './current.ts';
 import DisclosureNote from './DisclosureNote.vue';
 import FiguresTable from './FiguresTable.vue';
+import { describeOnlineBallots } from './id-methods.ts';
 import { lotHolds, tiedElection } from './lot.ts';
 import MatterResult from './MatterResult.vue';
 import OriginalResult from './OriginalResult.vue';
@@ -42,6 +43,8 @@ const { result, poll, lot, exactCertificate } = defineProps<{
 defineSlots<{
   /** Shown below the verdict. */
   urgent?(): unknown;
+  /** Shown after the counts of ID methods. */
+  registrations?(): unknown;
   /** Shown below the items. */
   default?(): unknown;
 }>();
@@ -132,6 +135,8 @@ const channels = computed(() => {
     </div>
     <p v-if="isPublic" class="hidden-areas soft small">{{ t(explainHiddenAreas(poll.paper_only === true)) }}</p>
     <DisclosureNote :remarks="remarks" />
+    <p v-if="result.id_methods?.length" class="soft small">{{ t(describeOnlineBallots(result.id_methods)) }}</p>
+    <slot name="registrations" />
     <SecondTallyCard v-if="result.second_tally" :tally="result.second_tally" />
     <section v-if="result.rulings.length > 0" class="card rulings">
       <h2>{{ t(TEXTS.rulings) }}</h2>
