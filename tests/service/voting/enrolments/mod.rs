@@ -6,5 +6,6 @@ mod keys;
 mod owners;
 mod proofs;
 mod queue;
+mod races;
 mod rules;
 mod without_roll;
