@@ -1,4 +1,4 @@
-/** Registration and nomination lose nothing, and file nothing twice, whatever happens between their steps. */
+/** Corrections and nominations lose nothing, and file nothing twice, whatever happens between their steps. */
 import { fileURLToPath } from 'node:url';
 import type { JSHandle, Page } from '@playwright/test';
 import { build, type Rolldown } from 'vite';
@@ -49,7 +49,8 @@ const ANSWERS = {
 
 const test = base.extend<{ stage: Stage; phone: Page }>({
   async stage({ program }, use) {
-    const stage = await Stage.new(program);
+    // Registering then enrols no phone, so its form is the correction.
+    const stage = await Stage.new(program, [{ key: 'identity_level', value: ['sms'], basis: 'S', source: '议事规则' }]);
     await stage.says(HELPER);
     await stage.publishRoll();
     await use(stage);
@@ -254,6 +255,57 @@ test('a photo that failed is sent when the form is opened in a new tab', async (
   expect(saved).not.toMatch(new RegExp(`secret|${NEWCOMER.name}`));
 });
 
+test('a photo from another tab does not pass for the one that is still waiting', async ({ phone, program }) => {
+  await phone.route('**/claims/*/files', (route) => route.abort());
+  const answer = phone.waitForResponse('**/claims');
+  await registerWithPhotos(phone, 1);
+  const { number, secret } = (await (await answer).json()) as Schema<'ClaimMade'>;
+  await waitForStep(phone, '表收到了，照片没传上去');
+  const upload = { raw: await phone.screenshot(), headers: { 'Yepiao-Secret': secret } };
+  await program.ok('POST', `/api/v1/public/claims/${number}/files`, upload);
+
+  const reopened = await phone.context().newPage();
+  await reopened.goto(phone.url());
+  await expectStoredPhotos(reopened, 2);
+});
+
+test('a decision ends an upload that was still waiting', async ({ phone, stage }) => {
+  await phone.route('**/claims/*/files', (route) => route.abort());
+  await registerWithPhotos(phone, 1);
+  await waitForStep(phone, '表收到了，照片没传上去');
+
+  const claims = `/api/v1/communities/${stage.community}/claims`;
+  const [claim] = await listItems<{ id: string }>(stage, claims);
+  const decision = { reason: 'not_proven', answer: '没有证明' };
+  await stage.chair.change('POST', `${claims}/${claim?.id}/reject`, decision, `${claims}/${claim?.id}/look`, 'POST');
+  await phone.reload();
+  await phone.getByText('没有通过').waitFor();
+  await expect.poll(() => countHeldPhotos(phone)).toBe(0);
+
+  const reopened = await phone.context().newPage();
+  await reopened.goto(phone.url());
+  await waitForStep(reopened, '您是哪一户');
+});
+
+test('a portrait that failed is sent when the nomination is opened in a new tab', async ({ phone, stage }) => {
+  await phone.route('**/nominations/*/photo', (route) => route.abort());
+  await goTo(phone, '#/nominate');
+  await phone.getByRole('button', { name: '不用验证码' }).click();
+  await fillSender(phone, OWNER);
+  await fillAnswers(phone);
+  await addPhoto(phone);
+  await pressMain(phone);
+  await agreeAndPledge(phone);
+  await pressMain(phone);
+  await waitForStep(phone, '表收到了，照片没传上去');
+
+  const reopened = await phone.context().newPage();
+  await reopened.goto(phone.url());
+  await waitForStep(reopened, '还要见个面');
+  const [form] = await listItems<{ nomination: { id: string } }>(stage, `${stage.path}/nominations/forms`);
+  expect((await readForm(stage, form!.nomination.id)).nominee?.form.photo).toBeDefined();
+});
+
 test('the page says so if a photo was lost before it was sent', async ({ phone }) => {
   await phone.evaluate(() => Object.defineProperty(window, 'indexedDB', { value: undefined }));
   await phone.route('**/claims/*/files', (route) => route.abort());
@@ -405,7 +457,7 @@ test('drafts that 0.6.0 saved still open', async ({ phone, stage }) => {
   await waitForStep(phone, '报名收到了');
 });
 
-test('another page can prefill the forms', async ({ phone, stage }) => {
+test('another page can prefill a nomination', async ({ phone, stage }) => {
   const entry = fileURLToPath(new URL('suggestions.ts', import.meta.url));
   const [{ output }] = (await build({
     configFile: false,
@@ -423,25 +475,12 @@ test('another page can prefill the forms', async ({ phone, stage }) => {
     const given = { page: stage.page, owner: OWNER, answers: ANSWERS, photo: [...(await phone.screenshot())] };
     const suggestions = await openFrontPage();
 
-    await suggestions.evaluate(async ({ suggestClaim, suggestNomination }, { page, owner, answers, photo }) => {
+    await suggestions.evaluate(async ({ suggestNomination }, { page, owner, answers, photo }) => {
       const file = new Blob([Uint8Array.from(photo)], { type: 'image/png' });
-      await suggestClaim(page, { ...owner, basis: 'certificate' }, [file]);
       await suggestNomination(page, owner.name, { ...answers, pledged: false }, file);
     }, given);
     await phone.goto(stage.program.url + stage.page + fragment);
   }
-
-  await suggestAndOpen('#/claims');
-  await phone.getByText('1 张照片').waitFor();
-  await phone.getByRole('button', { name: '修改 证明' }).click();
-  await phone.getByLabel('购房合同').check();
-  await pressMain(phone);
-  await waitForStep(phone, '请核对');
-
-  await suggestAndOpen('#/claims');
-  await expect(phone.locator('.answer-rows')).toContainText('购房合同');
-  await pressMain(phone);
-  await waitForStep(phone, '登记收到了');
 
   await suggestAndOpen('#/nominate');
   await proveOwner(phone, stage.program, { ...OWNER, phone: MOBILE });

@@ -49,17 +49,17 @@ test('owners register and stand for election without SMS', async ({ browser, pro
 
   await test.step('an owner registers, returns and withdraws without being promised an SMS code', async () => {
     await openNewTab('#/claims');
-    await phone.getByText('通过后写进名册').waitFor();
+    await phone.getByText('身份证原件').waitFor();
     await inspectPhone('register');
     const number = await sendRegistration(phone, { ...toSender('501', '吴新来'), phone: '13904317788' });
     await inspectPhone('registered');
 
     await openNewTab('#/claims/find');
     await phone.getByRole('button', { name: number }).click();
-    await phone.getByRole('button', { name: '删除 1' }).waitFor();
+    await phone.getByText('撤回或移除').click();
     await phone.getByRole('button', { name: '撤回登记' }).press('Enter');
     await phone.getByRole('button', { name: '确定撤回' }).press('Enter');
-    await phone.getByText('内容已删除').waitFor();
+    await phone.getByText('登记已经撤回').waitFor();
   });
 
   await test.step('a form sent during the roll’s display is accepted with one button for each reviewer', async () => {

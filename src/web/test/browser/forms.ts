@@ -26,7 +26,7 @@ export async function addPhoto(phone: Page): Promise<void> {
 /** Completes the first step of a form that needs no code. */
 export async function fillSender(phone: Page, sender: Sender & { readonly phone?: string }): Promise<void> {
   await fillFlat(phone, sender.unit);
-  await phone.getByLabel(/^姓名/).fill(sender.name);
+  await phone.getByLabel(/^(?:业主)?姓名/).fill(sender.name);
   await phone.getByLabel(/^电话/).fill(sender.phone ?? '');
   await pressMain(phone);
 }
@@ -77,15 +77,23 @@ export async function acceptForms(reviewer: Page, count: number): Promise<void> 
   }
 }
 
-/** Registers an owner with a photo of their deed, starting on 业主登记. Returns the receipt's number. */
-export async function sendRegistration(phone: Page, sender: Sender & { readonly phone: string }): Promise<string> {
-  await fillSender(phone, sender);
-  await phone.getByLabel('房产证').check();
-  await pressMain(phone);
+/** Gives a file input a picture. */
+export async function choosePicture(phone: Page, label: string | RegExp): Promise<void> {
+  const buffer = await phone.screenshot({ clip: { x: 0, y: 0, width: 320, height: 200 } });
+  await phone.getByLabel(label, { exact: true }).setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer });
+}
 
-  await addPhoto(phone);
+/** Registers an owner with a photo of their ID and one of their deed, starting on 业主登记. Returns the receipt's number. */
+export async function sendRegistration(phone: Page, sender: Sender & { readonly phone: string }): Promise<string> {
+  await phone.getByRole('button', { name: '开始登记' }).click();
+  await fillSender(phone, sender);
+  await choosePicture(phone, '写好了，拍照');
+
+  await choosePicture(phone, /加拍证明|房产证/);
+  await phone.getByText('证明已收到').waitFor();
+  await phone.getByLabel('我同意用这张照片').check();
   await pressMain(phone);
-  await phone.getByRole('button', { name: '提交登记' }).click();
+  await waitForStep(phone, '登记收到了');
   return readReceiptNumber(phone);
 }
 

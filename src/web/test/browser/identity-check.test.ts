@@ -53,10 +53,8 @@ test('a teller checks two owners in person', async ({ browser, program }) => {
     expect(await witness.locator('.owner-on-roll').innerText()).toMatch(/101\s+丁建国/);
     await inspect(witness, 'check-owner');
     await confirmOwner(page, witness);
-    await inspectPhone(page, 'check-result');
     await inspect(witness, 'check-scanner');
 
-    await main(page).click();
     await page.locator('.things').getByText('有效期到').waitFor();
     await inspectPhone(page, 'check-home');
 
@@ -74,13 +72,13 @@ test('a teller checks two owners in person', async ({ browser, program }) => {
   await test.step('takes an owner from the slip to an identity check and back, and explains a revocation', async () => {
     const { page } = await openSlip(browser, voting.slip(2), PHONE);
     await main(page).click();
-    await page.getByText('核验人：').waitFor();
+    await seeTitle(page, /请先登记/);
     expect(await page.locator('main').innerText()).not.toMatch(/验证码|短信|王书记/);
     await isFitForTheOld(page, 'check-missing');
 
     await main(page).click();
     await checkOwner(page, witness, '3-2-102', '王桂兰');
-    await page.getByRole('button', { name: '继续投票' }).click();
+    await page.getByRole('link', { name: '继续投票' }).click();
     await page.getByRole('button', { name: '开始投票' }).click();
     await seeTitle(page, /绿园物业/);
 
@@ -92,6 +90,6 @@ test('a teller checks two owners in person', async ({ browser, program }) => {
 
     await page.reload();
     await main(page).click();
-    await page.getByText(/王桂兰在这部手机上的核验.*撤销/).waitFor();
+    await page.getByText(/撤销了对您的核对/).waitFor();
   });
 });

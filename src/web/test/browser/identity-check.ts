@@ -28,7 +28,6 @@ export async function openScanner(witness: Page): Promise<void> {
 }
 
 export async function requestCheck(owner: Page, flat: string, name: string): Promise<void> {
-  await owner.getByText('请用您自己的手机').waitFor();
   await findFlatField(owner).fill(flat);
   await owner.getByLabel('业主姓名').fill(name);
   await owner.getByRole('button', { name: '下一步' }).click();
@@ -45,10 +44,10 @@ export async function scanOwner(owner: Page, witness: Page): Promise<void> {
 
 export async function confirmOwner(owner: Page, witness: Page): Promise<void> {
   await witness.getByRole('button', { name: '是本人', exact: true }).click();
-  await owner.getByRole('heading', { name: '核验好了' }).waitFor();
+  await findCode(owner).waitFor({ state: 'detached' });
 }
 
-/** The owner must be at `/e/COMMUNITY#/check`, or at My Home on a service without SMS. Call `openScanner` first. */
+/** The owner must be at My Home's sign-in, or at a registration form that takes no photos. Call `openScanner` first. */
 export async function checkOwner(owner: Page, witness: Page, flat: string, name: string): Promise<void> {
   await requestCheck(owner, flat, name);
   await scanOwner(owner, witness);

@@ -60,9 +60,9 @@ test('shows a widow and her teller each step, and accepts the ballot that it pro
   const { page } = voter;
   await seeTitle(page, /还没有开始投票/);
   expect(await page.locator('main').innerText()).not.toMatch(/就可以投票|就能投/);
-  await page.getByText('要先请工作人员看一次身份证').waitFor();
+  await page.getByText('这部手机上没有这一户的登记').waitFor();
   await shoot(page, 'early-unchecked');
-  await page.getByRole('button', { name: '去当面核验' }).click();
+  await page.getByRole('link', { name: '去登记' }).click();
   await requestCheck(page, '3-2-101', '何淑芬');
 
   const serial = teller.getByLabel('或者填 12 位编号');
@@ -75,12 +75,12 @@ test('shows a widow and her teller each step, and accepts the ballot that it pro
   await teller.getByText('业主变更已经登记').waitFor();
   await confirmOwner(page, teller);
   await page.getByText('复核以前不能投票').waitFor();
-  expect(await page.locator('main').innerText()).not.toMatch(/您可以用这部手机投票|继续投票/);
+  expect(await page.locator('main').innerText()).not.toMatch(/扫通知单投票|继续投票/);
   await shoot(page, 'check-pending');
 
   await approveWidow();
-  await main(page).click();
-  await page.getByText('用这部手机就能投').waitFor();
+  await page.goto(voting.slip(1));
+  await page.getByText('用这部手机扫通知单就能投票').waitFor();
   await shoot(page, 'early-ready');
 
   await voting.opens();

@@ -19,7 +19,8 @@ const SMALL = { width: 360, height: 640 };
 test.beforeEach(async ({ browser: sharedBrowser, startProgram }) => {
   browser = sharedBrowser;
   program = await startProgram();
-  stage = await Stage.new(program);
+  // Registering then enrols no phone, so its form is the correction.
+  stage = await Stage.new(program, [{ key: 'identity_level', value: ['sms'], basis: 'S', source: '议事规则' }]);
   await stage.publishRoll();
 });
 
@@ -104,7 +105,6 @@ test('an owner requests a phone number change from the code screen, and staff ap
     stage.chair,
     `/c/${stage.community}/claims?claim=${items.find((claim) => claim.is_phone_change)?.number}`,
   );
-  await desk.page.getByRole('button', { name: '打开这份登记' }).click();
   await desk.page.getByText('这个号码收到过验证码').waitFor();
   await shoot(desk.page, 'phone-change-desk');
   const reasons = desk.page.getByRole('group', { name: '不通过' }).getByRole('button');

@@ -170,8 +170,11 @@ test('the public page follows a poll from its draft to its cancellation', async 
     });
   });
 
-  await test.step('takes a registration with a photo, and a code to its phone finds it again', async () => {
+  await test.step('takes a correction with a photo, and a code to its phone finds it again', async () => {
     await visit('#/claims', PHONE, async (page) => {
+      await page.getByRole('link', { name: '名册写错了' }).click();
+      await page.getByLabel('哪里不对').fill('名册上没有我');
+      await pressMain(page);
       await fillSender(page, { unit: { building: '3', room: '501' }, name: '吴新来', phone: '139 0431 7788' });
       await page.getByLabel('购房合同').check();
       await pressMain(page);
@@ -187,6 +190,7 @@ test('the public page follows a poll from its draft to its cancellation', async 
       await shoot(page, 'claim-made');
     });
     await visit('#/claims', PHONE, async (page) => {
+      await page.getByText('登记过了，换了手机').click();
       await page.getByText('办过了，查看结果').click();
       await page.getByLabel('办理时填的手机号').fill('13904317788');
       await page.getByRole('button', { name: '发验证码' }).click();

@@ -31,7 +31,6 @@ test('a fresh ID check replaces an SMS code', async ({ browser, startProgram }) 
   const getChecked = async (): Promise<void> => {
     await page.getByText('以前核验过的也要再看').waitFor();
     await checkOwner(page, witness, '3-2-101', '丁建国');
-    await tap('继续');
   };
   const inspectPhone = async (name: string): Promise<void> => {
     await shoot(page, `without-sms-${name}`);

@@ -44,7 +44,7 @@ defineSlots<{
   }): unknown;
 }>();
 
-const CheckFlow = defineAsyncComponent(() => import('./check/CheckFlow.vue'));
+const CheckSignIn = defineAsyncComponent(() => import('./check/CheckSignIn.vue'));
 
 const TEXTS = {
   byCheck: bilingual('不用短信，改用当面核验', 'Show staff your ID instead'),
@@ -81,7 +81,6 @@ const mustChoose = computed(() => !session.owner && session.remembered.length > 
 const offersCheck = computed(() => needs !== 'code' && hasPublicAddress());
 const offersCode = computed(() => needs !== 'fresh_check' && hasSms());
 
-/** Stays true after the owner is signed in, until they have read the result of the check. */
 const isChecking = ref(false);
 watchEffect(() => {
   const mustSignIn = !session.isLoading && !isRenewing.value && !owner.value && !mustChoose.value;
@@ -181,7 +180,7 @@ watch(
 
 <template>
   <p v-if="isRenewing || (session.isLoading && !owner)" class="soft" role="status">{{ t(COMMON_TEXTS.waiting) }}</p>
-  <CheckFlow
+  <CheckSignIn
     v-else-if="isChecking"
     :community="community"
     :is-for-action="needs === 'fresh' || needs === 'fresh_check'"
@@ -191,7 +190,7 @@ watch(
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">
       {{ t(describeEndedSignIn(ended)) }}
     </p>
-  </CheckFlow>
+  </CheckSignIn>
   <template v-else-if="owner">
     <!-- The key remounts the slot when the owner changes. A `name` attribute would select a named slot. -->
     <template v-for="{ id, pass, name, unit, hasCode } in [owner]" :key="id">

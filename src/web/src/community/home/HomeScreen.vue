@@ -20,6 +20,7 @@ import PollCover from './PollCover.vue';
 const { community } = defineProps<{ community: Community }>();
 const loadRestoreNote: Loader = () => import('../parts/RestoreNote.vue');
 const loadBoardWatch: Loader = () => import('../board/BoardWatch.vue');
+const loadRegistrations: Loader = () => import('../../public/register/OwnRegistrations.vue');
 const loadRunning: Loader = () => import('../votes/RunningThings.vue');
 const loadCommittee: Loader = () => import('../committee/CommitteeLink.vue');
 const loadIssues: Loader = () => import('../issues/LatestIssues.vue');
@@ -93,6 +94,7 @@ const TEXTS = {
     about="community"
   />
   <component :is="toComponent(loadBoardWatch)" />
+  <component :is="toComponent(loadRegistrations)" :community="community.id" />
   <component :is="toComponent(loadRunning)" :community="community" is-first-screen />
   <div class="card lines">
     <a class="go" href="#/issues/new">

@@ -1,20 +1,21 @@
 <script setup lang="ts">
-/** `#/check` starts an in-person check. `#/check/POLL` then returns to the ballot that this tab has open. */
-import CheckFlow from '../../base/identity/check/CheckFlow.vue';
-import { bilingual } from '../../i18n/text.ts';
+/**
+ * `#/check` leads to the registration. `#/check/POLL/REST` leads to `#/register/REST`, which then offers the way back
+ * to the ballot that this tab has open.
+ */
+import { COMMON_TEXTS } from '../../base/words.ts';
+import { t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
+import { rememberBallot } from '../../public/register/view.ts';
 import type { Community } from '../community.ts';
 
-const { subpath: poll } = defineProps<{ community: Community; subpath: string }>();
+const { subpath } = defineProps<{ community: Community; subpath: string }>();
 
-const TEXTS = {
-  toHome: bilingual('去“我家”看看', 'Go to My Home'),
-  toBallot: bilingual('继续投票', 'Continue voting'),
-};
-
-const goOn = (): void => location.replace(poll ? `/v/${encodeURIComponent(poll)}` : linkTo('me'));
+const [poll, ...rest] = subpath.split('/');
+if (poll) rememberBallot(poll);
+location.replace(linkTo('register', rest.join('/')));
 </script>
 
 <template>
-  <CheckFlow :community="community.id" :done-label="poll ? TEXTS.toBallot : TEXTS.toHome" @done="goOn" />
+  <p role="status">{{ t(COMMON_TEXTS.waiting) }}</p>
 </template>

@@ -1,11 +1,14 @@
 <script setup lang="ts">
 /** Lets the owner sign out or switch to another family member. */
 import { ChevronRight, LogOut, ShieldOff, Users } from 'lucide';
+import { computed, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { useHead } from '../../base/frame.ts';
+import { findByName, forgetRegistration, listRegistrations } from '../../base/identity/registrations.ts';
 import { useSession } from '../../base/identity/session.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../../public/place.ts';
 import { communityId } from '../community.ts';
@@ -16,8 +19,18 @@ useHead(() => ({ title: TEXTS.leave }));
 const session = useSession(communityId);
 const { sending, problem, send } = useForm();
 
+const registration = useQuery(async () => findByName(await listRegistrations(communityId), name));
+const forgetsRegistration = ref(false);
+const hint = computed(() => {
+  if (forgetsRegistration.value) return TEXTS.losesRegistration;
+  if (registration.value?.claim.enrolment?.own?.opens_home) return TEXTS.staysRegistered;
+  return session.owner?.check ? TEXTS.signOutCheckedHint : TEXTS.signOutHint;
+});
+
 const signOut = (): Promise<void> =>
   send(async () => {
+    const held = registration.value;
+    if (held && forgetsRegistration.value) await forgetRegistration(held.claim.number, held.key);
     await session.signOut();
     location.replace(linkTo(''));
   });
@@ -38,12 +51,16 @@ function changeOwner(): void {
       <AppIcon :icon="ChevronRight" />
     </button>
   </div>
+  <label v-if="registration.value" class="choice small">
+    <input v-model="forgetsRegistration" type="checkbox" />
+    <span>{{ t(TEXTS.alsoForget) }}</span>
+  </label>
   <div class="card lines">
     <button type="button" class="go" :disabled="sending" @click="signOut">
       <AppIcon :icon="LogOut" />
       <span class="grow">
         {{ t(TEXTS.signOut) }}
-        <span class="soft below">{{ t(session.owner?.check ? TEXTS.signOutCheckedHint : TEXTS.signOutHint) }}</span>
+        <span class="soft below">{{ t(hint) }}</span>
       </span>
       <AppIcon :icon="ChevronRight" />
     </button>

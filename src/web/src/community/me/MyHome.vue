@@ -37,7 +37,7 @@ const countDone = (count: number): Bilingual => bilingual(`${count} 件`, `${cou
 const formatCoOwners = (names: readonly string[]): Bilingual =>
   bilingual(`共有人：${names.join('、')}`, `Co-owners: ${names.join(', ')}`);
 const describeCheck = (witness: string, { zh, en }: Bilingual): Bilingual =>
-  bilingual(`${zh}，${witness}当面核验`, `ID checked by ${witness} on ${en}`);
+  bilingual(`${zh}，${witness}核对身份`, `ID checked by ${witness} on ${en}`);
 const describeChange = ({ zh, en }: Bilingual): Bilingual =>
   bilingual(
     `${zh}登记或更改。不是您要改的，请找居委会或街道。`,

@@ -29,6 +29,15 @@ export const TEXTS = {
   data: bilingual('我的资料', 'My data'),
   phone: bilingual('手机号', 'Phone'),
   noPhone: bilingual('名册上没有您的手机号。', 'The roll has no phone number for you.'),
+  alsoForget: bilingual('同时从这部手机移除我的登记', 'Also remove my registration from this phone'),
+  staysRegistered: bilingual(
+    '登记还留着：这部手机还能投票，也能再打开“我家”',
+    'Your registration stays, so this phone can still vote and open My Home again',
+  ),
+  losesRegistration: bilingual(
+    '这部手机就不能再用您的登记投票',
+    'This phone can then no longer vote with your registration',
+  ),
   signOutCheckedHint: bilingual('以后再用，要重新当面核验', 'You will need a new ID check to sign in again'),
   lentPhone: bilingual(
     '名册上没有您的手机号，验证码发给共有人。',

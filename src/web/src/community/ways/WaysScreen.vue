@@ -6,9 +6,11 @@
 import { ChevronRight } from 'lucide';
 import { computed } from 'vue';
 import { useHead } from '../../base/frame.ts';
+import { loadOffer } from '../../base/identity/check/offer.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { useQuery } from '../../base/query.ts';
 import type { Way } from '../../base/requests/request.ts';
-import { hasSms } from '../../base/service.ts';
+import { hasPublicAddress, hasSms } from '../../base/service.ts';
 import { bilingualIf } from '../../i18n/conditional.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { linkTo, place } from '../../public/place.ts';
@@ -78,6 +80,11 @@ const SLIP: Topic = {
   inLists: [],
 };
 const TEXTS = {
+  withoutSlip: bilingual(
+    '登记以后，请两位工作人员视频核对，没有通知单也能用手机投票。',
+    'If you register and two staff members check you by video, you can vote by phone without a slip.',
+  ),
+  register: bilingual('去登记', 'Register'),
   polls: bilingual('业主大会投票', 'Polls of the owners’ assembly'),
   noPoll: bilingual('现在没有要用通知单的投票。', 'No poll needs a slip at present.'),
   lists: bilingual('意见调查、记名表决', 'Surveys and recorded votes'),
@@ -90,11 +97,19 @@ const topic = screen === 'away' ? AWAY : screen === 'paper' ? PAPER : SLIP;
 const runningPolls = computed(() =>
   community.polls.filter(({ state, never_began }) => state === 'open' || (state === 'announced' && !never_began)),
 );
+const offerQuery = useQuery(async () => (topic === AWAY ? loadOffer(community.id) : undefined));
+const needsNoSlip = computed(
+  () => hasPublicAddress() && offerQuery.value?.gives_links && [offerQuery.value.poll, ''].includes(subpath),
+);
 useHead(() => ({ title: topic.title }));
 </script>
 
 <template>
   <h1 tabindex="-1">{{ t(topic.heading) }}</h1>
+  <div v-if="needsNoSlip" class="card">
+    <p class="small">{{ t(TEXTS.withoutSlip) }}</p>
+    <a class="button" :href="linkTo('register')">{{ t(TEXTS.register) }}</a>
+  </div>
   <PollWays v-if="subpath" :poll="subpath" :ways="topic.ways">
     <p class="small">{{ t(topic.intro) }}</p>
   </PollWays>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * The owner registration form. It needs no SMS code, because the applicant may have no number on the roll. The slot
+ * The form that corrects the roll. It needs no SMS code, because the applicant may have no number on the roll. The slot
  * ends the first step.
  */
 import { Plus } from 'lucide';

@@ -13,7 +13,7 @@ import { linkTo, place } from '../place.ts';
 import PhotoUpload from '../steps/PhotoUpload.vue';
 import ReceiptTicket from '../steps/ReceiptTicket.vue';
 import SaveReceipt from '../steps/SaveReceipt.vue';
-import type { SentForm } from '../steps/sent.ts';
+import { dropUnsentPhotos, type SentForm } from '../steps/sent.ts';
 import { STEP_TEXTS } from '../steps/words.ts';
 import { attachFile, toClaimRoute } from './claims.ts';
 import { W as CLAIM_TEXTS } from './words.ts';
@@ -33,7 +33,7 @@ const TEXTS = {
 
 const loadClaim = () => fetchJson(toClaimRoute(kept), { headers: withSecret(kept), fresh: true });
 const query = useQuery(loadClaim);
-const showStatus = (): void => emit('change', { ...sent, showsReceipt: false });
+const showStatus = (): void => emit('change', { ...dropUnsentPhotos(sent), showsReceipt: false });
 
 // A receipt that is reopened after the decision would promise a review that is over.
 watch(

@@ -20,7 +20,7 @@ import { toCardRow } from './thing.ts';
 import { CLAIM_STATES, W as TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const emit = defineEmits<{ found: [Kept] }>();
+const emit = defineEmits<{ found: [kept: Kept, isPass?: true] }>();
 
 const fields = reactive({ phone: '' });
 keepDraft('claim.find', fields);
@@ -31,7 +31,7 @@ const sendCode = (_: unknown, key: Form['key']) => requestCode(community, fields
 async function submit({ challenge, code }: IdentityProof, key: Form['key']): Promise<void> {
   pass.value = await requestPass(community, { phone: fields.phone, challenge, code }, key);
   const [only, ...others] = pass.value.claims;
-  if (only && others.length === 0) emit('found', { number: only.number, secret: pass.value.secret });
+  if (only && others.length === 0) emit('found', { number: only.number, secret: pass.value.secret }, true);
 }
 </script>
 
@@ -45,7 +45,7 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
         :key="claim.number"
         type="button"
         class="go"
-        @click="emit('found', { number: claim.number, secret: pass.secret })"
+        @click="emit('found', { number: claim.number, secret: pass.secret }, true)"
       >
         <span class="grow">{{ t(toCardRow(claim).title) }}</span>
         <span class="soft small">{{ t(CLAIM_STATES[claim.state]) }}</span>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows the status and documents of the user's registration or phone change. The slot appears below the status. */
+/**
+ * Shows the status and documents of the user's correction or phone change. The default slot appears below the status,
+ * and `enrolment` replaces everything for a registration that enrols a phone.
+ */
 import { computed, ref, shallowRef } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { groupedSerial, moment, room, size } from '../../base/figures.ts';
@@ -87,7 +90,8 @@ const withdraw = (): Promise<void> =>
 </script>
 
 <template>
-  <FocusedHeading v-if="isGone">{{ t(TEXTS.withdrawn) }}</FocusedHeading>
+  <slot v-if="query.value?.enrolment" name="enrolment" :claim="query.value" :enrolment="query.value.enrolment" />
+  <FocusedHeading v-else-if="isGone">{{ t(TEXTS.withdrawn) }}</FocusedHeading>
   <template v-else>
     <FocusedHeading v-if="query.value || query.problem">{{ t(heading) }}</FocusedHeading>
     <template v-if="unsentPhotos.length > addedCount">
@@ -170,7 +174,7 @@ const withdraw = (): Promise<void> =>
     </AskedPart>
   </template>
   <!-- Show these links even if the request no longer exists on the server. -->
-  <p class="claim-links small">
+  <p v-if="!query.value?.enrolment" class="claim-links small">
     <button type="button" class="quiet" @click="$emit('again')">{{ t(TEXTS.another) }}</button>
     <a v-if="findLink" :href="findLink">{{ t(TEXTS.mine) }}</a>
   </p>

@@ -37,15 +37,16 @@ export async function fileClaim(
   body: Schema<'NewClaim'>,
   key: Form['key'],
   forOwner: boolean,
-): Promise<Kept> {
+): Promise<Schema<'ClaimMade'>> {
   const owner = forOwner ? await useSession(community).findOwner() : undefined;
   return fetchJson(toRoute(community), {
     body,
+    withCookies: body.way !== undefined,
     headers: { ...key(body), ...(owner && { 'Yepiao-Secret': owner.pass }) },
   });
 }
 
-export const toClaimRoute = ({ number }: Kept) => `claims/${encodeURIComponent(number)}` as const;
+export const toClaimRoute = ({ number }: Pick<Kept, 'number'>) => `claims/${encodeURIComponent(number)}` as const;
 
 export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> =>
   fetchJson(`${toClaimRoute(kept)}/files`, { ...toUpload(file), headers: withSecret(kept) });

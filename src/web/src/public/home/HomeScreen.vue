@@ -28,7 +28,7 @@ const RoundLinks = defineAsyncComponent(() => import('../parts/RoundLinks.vue'))
 const loadResultCards = (): Promise<typeof import('./ResultCards.vue')> => import('./ResultCards.vue');
 const ResultCards = defineAsyncComponent(loadResultCards);
 const OtherPolls = defineAsyncComponent(() => import('../../base/parts/OtherPolls.vue'));
-const ChecksNote = defineAsyncComponent(() => import('./ChecksNote.vue'));
+const RegistrationsNote = defineAsyncComponent(() => import('./RegistrationsNote.vue'));
 const ChangedPhonesNote = defineAsyncComponent(() => import('./ChangedPhonesNote.vue'));
 const RelayNote = defineAsyncComponent(() => import('../parts/RelayNote.vue'));
 const StruckNote = defineAsyncComponent(() => import('../parts/StruckNote.vue'));
@@ -82,7 +82,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
     </template>
     <RoundLinks v-if="!poll.repeated_by && (poll.run_off || poll.follows)" :poll="poll" />
     <StruckNote v-if="poll.struck.length > 0 && !isCancelled" :struck="poll.struck" />
-    <ChecksNote v-if="poll.identity_checks !== undefined && !isCancelled" :poll="poll" :checks="poll.identity_checks" />
+    <RegistrationsNote v-if="!isCancelled" :poll="poll" />
     <ChangedPhonesNote v-if="poll.changed_phones && !poll.paper_only && !isCancelled" :voters="poll.changed_phones" />
     <OtherPolls :community="poll.community" :poll="poll.id" />
     <section v-if="isWide && !isCancelled" class="card" aria-labelledby="road">

@@ -12,7 +12,7 @@ import { useKept, type Kept } from '../parts/kept.ts';
 import SavedReceipts from '../parts/SavedReceipts.vue';
 import type { Poll } from '../poll.ts';
 import { takesNominations } from '../states.ts';
-import { useSent, type SentForm } from '../steps/sent.ts';
+import { findUnfinishedReceipt, useSent, type SentForm } from '../steps/sent.ts';
 import { INTENT_DRAFT } from './draft.ts';
 import NomineePart from './NomineePart.vue';
 import UncheckedForm from './UncheckedForm.vue';
@@ -25,6 +25,10 @@ const session = useSession(poll.community);
 const intent = reactive({ toLook: false, toAct: false, toSkipCode: false });
 keepDraft(INTENT_DRAFT, intent);
 const sent = useSent('nominate');
+
+kept.value ??= findUnfinishedReceipt(poll.id, sent.value);
+// An owner who signed in has no receipt, and needs a new code to send the photo.
+if (!kept.value && sent.value?.unsentPhotos && sent.value.getsSms) intent.toAct = true;
 
 const isOpen = computed<boolean>(() => takesNominations(poll));
 /** An owner who is signed in first sees whether they are already nominated. */

@@ -90,6 +90,7 @@ const withdraw = (): Promise<void> =>
     <p v-if="poll.state === 'roll_published' && own.standing === 'in_review'" class="small">
       {{ t(TEXTS.notYetOpen) }}
     </p>
+    <p v-if="canWithdraw && isEditable && own.form && !own.form.photo">{{ t(TEXTS.photoMissing) }}</p>
     <p v-if="own.stays_on_ballot">{{ t(TEXTS.stays) }}</p>
     <p v-if="own.standing === 'in_review' && own.id_checks_needed === 0" class="small">
       {{ sendsNotices() ? t(TEXTS.toldBySms) : '' }}
@@ -117,7 +118,6 @@ const withdraw = (): Promise<void> =>
       <h2 id="edit">{{ t(TEXTS.form) }}</h2>
       <p v-if="own.is_unchecked_form">{{ t(room(own.form.address)) }} {{ own.form.name }}</p>
       <p v-if="own.form.photo" class="is-good"><b>✓ {{ t(TEXTS.photoThere) }}</b></p>
-      <p v-else-if="isEditable">{{ t(TEXTS.photoMissing) }}</p>
       <button v-if="isEditable" type="button" class="button" @click="$emit('edit')">
         {{ t(TEXTS.edit) }}
       </button>

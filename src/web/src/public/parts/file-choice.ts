@@ -21,6 +21,10 @@ const TEXTS = {
   unreadable: bilingual('这个文件打不开，请重新拍一张。', 'This file cannot be opened. Please take a photo instead.'),
   tooLarge: bilingual('这个文件超过了 10 MB，请改用拍照。', 'This file is over 10 MB. Please take a photo instead.'),
   onlyPhotos: bilingual('这里只能放照片，不能放 PDF 文件。', 'Please choose a photo here, not a PDF.'),
+  otherFormat: bilingual(
+    '这张图片的格式这里用不了。请重新拍一张，或者打开它截屏，再选那张截图。',
+    'This picture’s format cannot be used here. Take a photo, or choose a screenshot of it.',
+  ),
   heic: bilingual(
     '这张照片的格式（HEIC）这里用不了。请在相册里打开它，截屏，再选那张截图。',
     'This photo’s format (HEIC) cannot be used here. Open it in your gallery, take a screenshot, and choose that.',
@@ -31,6 +35,12 @@ const TEXTS = {
 async function hasPdfEnd(file: Blob): Promise<boolean> {
   const tail = await new Response(file.slice(-MAX_PDF_PADDING)).text();
   return tail.replace(/[\s\p{Cc}]/gu, '').endsWith('%%EOF');
+}
+
+/** The server reads only JPEG, PNG and WebP. */
+async function isServerFormat(file: Blob): Promise<boolean> {
+  const head = new Uint8Array(await new Response(file.slice(0, 12)).arrayBuffer());
+  return /^(?:\xff\xd8\xff|\x89PNG|RIFF.{4}WEBP)/s.test(String.fromCharCode(...head));
 }
 
 /** Returns the file to upload, or a complaint. Fails if the file is neither a picture nor a PDF. */
@@ -46,7 +56,7 @@ async function judge(picked: Blob, allowsPdf: boolean): Promise<Blob | Bilingual
   // The original is sent, and the server cannot read HEIC even if this browser can.
   if (/ftyp(?:hei|hev|mif1)/.test(await readHead(file))) return TEXTS.heic;
   await decodePicture(file);
-  return file;
+  return (await isServerFormat(file)) ? file : TEXTS.otherFormat;
 }
 
 export function useFileChoice(accepts: 'photos' | 'documents'): FileChoice {

@@ -26,7 +26,7 @@ export function useKept(part: string, more = ''): WritableComputedRef<Kept | und
   Object.assign(tab, takeKept(part, more));
   return computed({
     get: () => (tab.secret ? { ...tab } : undefined),
-    set: (kept) => void Object.assign(tab, kept ?? { number: '', secret: '' }),
+    set: (kept) => void Object.assign(tab, { number: kept?.number ?? '', secret: kept?.secret ?? '' }),
   });
 }
 

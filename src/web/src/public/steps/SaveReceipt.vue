@@ -10,7 +10,7 @@ import type { SentForm } from './sent.ts';
 
 const { title, sent, link } = defineProps<{
   title: Bilingual;
-  sent: SentForm;
+  sent: Pick<SentForm, 'number' | 'name' | 'getsSms'>;
   /** The QR code's address. It includes the form's secret unless the sender can get an SMS code. */
   link: string;
 }>();

@@ -9,6 +9,7 @@ import { STEP_TEXTS } from './words.ts';
 defineProps<{
   community: string;
   wrong: Readonly<Record<string, string>>;
+  nameLabel?: Bilingual;
   nameRemark: Bilingual;
   phoneRemark: Bilingual;
 }>();
@@ -21,7 +22,7 @@ const phone = defineModel<string>('phone', { required: true });
   <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
   <TextField
     v-model="name"
-    :label="t(STEP_TEXTS.name)"
+    :label="t(nameLabel ?? STEP_TEXTS.name)"
     :remark="t(nameRemark)"
     :most="60"
     autocomplete="name"

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The frame of one step: its progress bar, heading and button. The `agree` slot sits right above the button. */
+/**
+ * The frame of one step: its progress bar, heading and button. The `aside` slot sits beside the heading, and `agree`
+ * right above the button. `privacy` replaces the privacy link, and `action` the button.
+ */
 import { useHead } from '../../base/frame.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
@@ -26,8 +29,8 @@ const { steps, title, isBusy, leave } = defineProps<{
 const PREFILLED = bilingual('已替您填好，都可以改。', 'We filled this in. You can change any answer.');
 
 useHead(() => {
-  const progress = `${steps.position}/${steps.count}`;
-  return { title: bilingual(`${title.zh} ${progress}`, `${title.en} ${progress}`), back: steps.back ?? leave };
+  const progress = steps.count > 1 ? ` ${steps.position}/${steps.count}` : '';
+  return { title: bilingual(title.zh + progress, title.en + progress), back: steps.back ?? leave };
 });
 
 function submit(event: Event): void {
@@ -49,17 +52,22 @@ function submit(event: Event): void {
     <div class="step-bar" aria-hidden="true">
       <b v-for="position in steps.count" :key="position" :class="{ solid: position <= steps.position }" />
     </div>
-    <FocusedHeading :key="steps.current">{{ t(heading) }}</FocusedHeading>
+    <div class="step-head">
+      <FocusedHeading :key="steps.current">{{ t(heading) }}</FocusedHeading>
+      <slot name="aside" />
+    </div>
     <p v-if="intro" class="step-intro small soft">{{ t(intro) }}</p>
     <p v-else-if="service.isTour && steps.current === 'check'" class="step-intro small soft">{{ t(PREFILLED) }}</p>
     <slot />
-    <PrivacyNote v-if="steps.position === steps.count" />
+    <slot name="privacy"><PrivacyNote v-if="steps.position === steps.count" /></slot>
     <FormProblem :key="`problem-${steps.current}`" :problem="steps.problem" />
     <div class="foot">
       <slot name="agree" />
-      <button type="submit" class="button main" :disabled="steps.isSending || isBusy">
-        {{ t(steps.isSending ? STEP_TEXTS.sending : (action ?? STEP_TEXTS.next)) }}
-      </button>
+      <slot name="action">
+        <button type="submit" class="button main" :disabled="steps.isSending || isBusy">
+          {{ t(steps.isSending ? STEP_TEXTS.sending : (action ?? STEP_TEXTS.next)) }}
+        </button>
+      </slot>
     </div>
   </form>
 </template>

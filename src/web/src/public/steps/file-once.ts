@@ -5,20 +5,23 @@ import { keepDraft } from '../../base/draft.ts';
 import { randomKey } from '../../base/form.ts';
 import type { Kept } from '../parts/kept.ts';
 
-interface Requests<Body> {
-  readonly file: (body: Body, headers: Record<string, string>) => Promise<Kept>;
-  readonly withdraw: (kept: Kept) => Promise<unknown>;
+interface Requests<Body, Made> {
+  readonly file: (body: Body, headers: Record<string, string>) => Promise<Made>;
+  readonly withdraw: (made: Made) => Promise<unknown>;
 }
 
 /** Whether the server refused the request itself, so that repeating it cannot help. */
 export const isFinalRefusal = (reason: unknown): reason is Refused =>
   reason instanceof Refused && reason.status >= 400 && reason.status < 500 && ![408, 429].includes(reason.status);
 
-export function useFileOnce<Body>(draft: string, { file, withdraw }: Requests<Body>): (body: Body) => Promise<Kept> {
+export function useFileOnce<Body, Made extends Kept = Kept>(
+  draft: string,
+  { file, withdraw }: Requests<Body, Made>,
+): (body: Body) => Promise<Made> {
   /** The last attempt, for as long as its outcome is unknown. */
   const attempt = reactive({ key: '', body: '' });
   const forgetAttempt = keepDraft(`attempt.${draft}`, attempt);
-  const send = (): Promise<Kept> => file(JSON.parse(attempt.body) as Body, { 'Idempotency-Key': attempt.key });
+  const send = (): Promise<Made> => file(JSON.parse(attempt.body) as Body, { 'Idempotency-Key': attempt.key });
 
   /** The server treats a changed body as a new form, and only a repeat reveals the secret of the earlier one. */
   async function withdrawEarlier(): Promise<void> {
@@ -39,9 +42,9 @@ export function useFileOnce<Body>(draft: string, { file, withdraw }: Requests<Bo
     }
 
     try {
-      const { number, secret } = await send();
+      const made = await send();
       forgetAttempt();
-      return { number, secret };
+      return made;
     } catch (reason) {
       if (isFinalRefusal(reason)) attempt.body = '';
       throw reason;

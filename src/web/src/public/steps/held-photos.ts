@@ -17,13 +17,21 @@ export interface HeldPhotos {
   readonly isBusy: boolean;
   /** Why the last file was not added. */
   readonly complaint: Bilingual | undefined;
-  add(this: void, file: File): Promise<void>;
+  add(this: void, file: Blob): Promise<void>;
   remove(this: void, id: string): void;
   /** Ends the draft, and returns the IDs of the photos to upload. */
   release(this: void): string[];
 }
 
 export const splitIds = (ids: string): string[] => ids.split(' ').filter(Boolean);
+
+/** Deletes the photos of a form that is not on screen. */
+export function discardHeldPhotos(draft: string): void {
+  const saved = reactive({ ids: '' });
+  const forgetIds = keepDraft(toPhotoDraft(draft), saved);
+  forgetIds();
+  for (const id of splitIds(saved.ids)) void deletePhoto(id);
+}
 
 /** A new portrait replaces the previous one. Documents accumulate, and may be PDFs. */
 export function useHeldPhotos(draft: string, kind: 'portrait' | 'documents'): HeldPhotos {
@@ -59,7 +67,7 @@ export function useHeldPhotos(draft: string, kind: 'portrait' | 'documents'): He
     void deletePhoto(id);
   }
 
-  const add = (picked: File): Promise<void> =>
+  const add = (picked: Blob): Promise<void> =>
     choose(picked, async (file) => {
       const id = await storePhoto(file);
       if (kind === 'portrait') for (const previous of list.value) remove(previous.id);

@@ -3,7 +3,10 @@
  * form also outlasts the tab.
  */
 import { computed, reactive, type WritableComputedRef } from 'vue';
-import { keepDraft } from '../../base/draft.ts';
+import { DRAFT_LIFE_MS, keepDraft } from '../../base/draft.ts';
+import { deletePhoto } from '../../base/photo-store.ts';
+import type { Kept } from '../parts/kept.ts';
+import { listReceipts } from '../parts/receipts.ts';
 
 export interface SentForm {
   readonly number: string;
@@ -12,7 +15,7 @@ export interface SentForm {
   readonly unsentPhotos: string;
   /** How many photos have been uploaded. */
   readonly uploadedCount: number;
-  /** Set after a photo was left out. It may have arrived all the same, so `uploadedCount` may be too low. */
+  /** Whether `uploadedCount` may be too low, because a photo was left out or another tab has added one. */
   readonly isCountInDoubt: boolean;
   /** Whether the sender can find the form again with an SMS code. */
   readonly getsSms: boolean;
@@ -25,11 +28,30 @@ export function toSentForm(number: string, name: string, photos: readonly string
   return { number, name, unsentPhotos, uploadedCount: 0, isCountInDoubt: false, getsSms, showsReceipt: true };
 }
 
+/** Deletes the photos that are still waiting, for a form that can no longer take them. */
+export function dropUnsentPhotos(form: SentForm): SentForm {
+  for (const id of form.unsentPhotos.split(' ').filter(Boolean)) void deletePhoto(id);
+  return { ...form, unsentPhotos: '' };
+}
+
+/** Finds the receipt of a form whose upload stopped when its tab was closed. */
+export const findUnfinishedReceipt = (scope: string, form: SentForm | undefined): Kept | undefined =>
+  form?.unsentPhotos ? listReceipts(scope).find(({ number }) => number === form.number) : undefined;
+
+/** The photos are gone after a day. For the rest of this time, the sender is told that they were lost. */
+const UNFINISHED_LIFE_MS = 7 * DRAFT_LIFE_MS;
+
 const toUnfinishedKey = (part: string): string => `yepiao.unsent.${location.pathname}.${part}`;
 
 function loadUnfinished(part: string): Partial<SentForm> {
   try {
-    return JSON.parse(localStorage.getItem(toUnfinishedKey(part)) ?? '{}') as Partial<SentForm>;
+    const form = JSON.parse(localStorage.getItem(toUnfinishedKey(part)) ?? '{}') as Partial<SentForm>;
+    // A photo's ID starts with its time.
+    const age = Date.now() - Number.parseInt(form.unsentPhotos ?? '', 10);
+    if (age < UNFINISHED_LIFE_MS) return { ...form, isCountInDoubt: true };
+
+    localStorage.removeItem(toUnfinishedKey(part));
+    return {};
   } catch {
     return {};
   }
@@ -52,7 +74,7 @@ export function useSent(part: string): WritableComputedRef<SentForm | undefined>
   return computed({
     get: () => (sent.number ? { ...sent } : undefined),
     set(form) {
-      Object.assign(sent, form ?? { number: '' });
+      Object.assign(sent, form ?? toSentForm('', '', [], false));
       saveUnfinished(part, form);
     },
   });

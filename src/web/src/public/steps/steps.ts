@@ -17,6 +17,8 @@ export interface Step<Name extends string> {
   /** The API's names of the step's fields. A name also covers the fields inside it. */
   readonly fields: readonly string[];
   readonly validate?: () => Problems;
+  /** Sends the step's answers. If it fails, the form stays on the step. */
+  readonly complete?: () => Promise<void>;
 }
 
 export interface Steps<Name extends string = string> {
@@ -150,6 +152,12 @@ export function useSteps<Name extends string>(
     if (listProblems(steps[index.value]).length > 0) {
       showsErrors.value = true;
       return focusFirstError();
+    }
+
+    const complete = steps[index.value]?.complete;
+    if (complete) {
+      await form.send(complete);
+      if (form.problem.value || location.hash !== hash) return;
     }
 
     const following = steps[index.value + 1];

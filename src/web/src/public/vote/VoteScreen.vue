@@ -11,6 +11,7 @@ import { describeSecrecy } from '../../base/secrecy.ts';
 import { sendsNotices } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import type { Poll } from '../poll.ts';
+import OwnRegistrations from '../register/OwnRegistrations.vue';
 import { ON_PAPER } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
@@ -45,6 +46,7 @@ const savedRequests = useQuery(() => loadSavedRequests(poll.id));
     :request="request"
     :is-paper-only="poll.paper_only === true"
   />
+  <OwnRegistrations v-if="poll.identity_checks !== undefined" :community="poll.community" />
   <p v-if="poll.paper_only" class="card">{{ t(ON_PAPER[poll.ballot ?? 'secret']) }}</p>
   <section v-else class="card" aria-labelledby="scan">
     <div class="row lead">

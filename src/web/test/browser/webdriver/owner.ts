@@ -22,19 +22,15 @@ async function addPhoto(visitor: Visitor): Promise<void> {
   await visitor.find('main img');
 }
 
-/** Registers with a photo of the deed, starting on 业主登记. */
+/** Registers with a photo of the ID card, starting on 业主登记. */
 export async function register(visitor: Visitor, flat: string, name: string): Promise<void> {
+  await goOnTo(visitor, '您是哪一户');
   await identify(visitor, flat, name);
   await visitor.fill('电话', '+852 0000 0000');
-  await goOnTo(visitor, '您有哪种证明');
-  await visitor.press('不动产权证书');
-  await goOnTo(visitor, '请拍下房产证');
+  await goOnTo(visitor, '请在纸上抄下');
   await addPhoto(visitor);
-  await goOnTo(visitor, '请核对');
+  await visitor.press('我同意用这张照片');
   await goOnTo(visitor, '登记收到了');
-
-  await visitor.press('查看或撤回');
-  await visitor.find('button', '删除');
 }
 
 /** Sends a nomination form with a photo, starting on the poll's front page. */

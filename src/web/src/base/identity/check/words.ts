@@ -3,10 +3,7 @@ import { bilingual } from '../../../i18n/text.ts';
 export const TEXTS = {
   title: bilingual('当面核验', 'ID check'),
   whichFlat: bilingual('您是哪一户？', 'Which flat is yours?'),
-  whyToVote: bilingual(
-    '请工作人员当面看一次证件，以后就能自己用手机投票。',
-    'Show staff your ID once, and you can then vote on your own phone.',
-  ),
+  isRegistered: bilingual('您登记过了，不用再找工作人员。', 'You are registered, so you need not see staff again.'),
   whyToSignIn: bilingual(
     '请工作人员当面看一次证件，以后就能用这部手机打开“我家”。',
     'Show staff your ID once, and you can then open My Home on this phone.',
@@ -21,9 +18,7 @@ export const TEXTS = {
   ),
   name: bilingual('业主姓名', 'Owner’s name'),
   ownName: bilingual('写您自己的，和身份证上一样', 'Your own name, as on your ID card'),
-  ownPhone: bilingual('请用您自己的手机', 'Use your own phone'),
-  remembersYou: bilingual('核验后，这部手机会记住您。', 'It will remember you after the check.'),
-  paper: bilingual('我想用纸质选票', 'I would rather vote on paper'),
+  ownPhone: bilingual('请用您自己的手机，核验后它会记住您。', 'Use your own phone, because it will remember you.'),
   next: bilingual('下一步', 'Next'),
   requestEnded: bilingual(
     '刚才的码过期了，或者没有通过核验。见到工作人员时，请再点“下一步”。',
@@ -32,7 +27,7 @@ export const TEXTS = {
 
   showCode: bilingual('请工作人员扫这个码', 'Let staff scan this code'),
   code: bilingual('给工作人员扫的二维码', 'QR code for staff to scan'),
-  serial: bilingual('编号', 'Number'),
+  serial: bilingual('请工作人员扫码，或者念出数字', 'Let staff scan it, or read out the digits'),
   tenMinutes: bilingual(
     '10 分钟有效，见面时再打开就行',
     'The code is valid for 10 minutes, so open it when you meet staff',
@@ -42,23 +37,9 @@ export const TEXTS = {
   when: bilingual('时间', 'When'),
   bring: bilingual('带上', 'Bring'),
   idAndPhone: bilingual('身份证和这部手机', 'Your ID card and this phone'),
-  call: bilingual('去不了？打电话约上门', 'Call to ask for a home visit'),
+  call: bilingual('打电话约工作人员', 'Call staff to arrange it'),
   notRemembered: bilingual(
     '工作人员已经确认，但这部手机还没记住您。请检查网络，并在浏览器设置里允许 Cookie。',
     'Staff have confirmed you, but this phone has not saved the check. Check your connection and allow cookies.',
   ),
-
-  done: bilingual('核验好了', 'Your ID has been checked'),
-  canVote: bilingual('您可以用这部手机投票', 'You can vote on this phone'),
-  owner: bilingual('业主', 'Owner'),
-  flat: bilingual('房号', 'Flat'),
-  witness: bilingual('核验人', 'Checked by'),
-  validUntil: bilingual('有效期到', 'Valid until'),
-  useWeChat: bilingual('投票时，请还用微信扫码', 'Use WeChat again to vote'),
-  useBrowser: bilingual(
-    '投票时，请还用这个浏览器扫码，不要用微信',
-    'Scan your slip with this browser, not with WeChat',
-  ),
-  scanSlip: bilingual('投票期间，扫一下您家的投票通知单，就能投票。', 'While voting is open, scan your voting slip.'),
-  goOn: bilingual('继续', 'Continue'),
 };

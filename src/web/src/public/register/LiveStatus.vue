@@ -1,0 +1,95 @@
+<script setup lang="ts">
+/** Shows the digits that staff need to approve a registration live, and replaces them before they expire. */
+import { Camera, FileQuestion, ScanLine } from 'lucide';
+import { computed, shallowRef } from 'vue';
+import LiveCode from '../../base/identity/check/LiveCode.vue';
+import { requestCheck, usePolling } from '../../base/identity/check/request.ts';
+import { findHindrance } from '../../base/identity/check/state.ts';
+import type { Schema } from '../../base/query.ts';
+import { serviceNow } from '../../base/service.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
+import FocusedHeading from '../parts/FocusedHeading.vue';
+import GoRow from './GoRow.vue';
+import OwnerLine from './OwnerLine.vue';
+import ProofPart from './ProofPart.vue';
+import { APPROVALS_WITHOUT_SLIP, refresh, type Enrolment, type Registration, type Registry } from './registry.ts';
+import { TEXTS as SHARED_TEXTS } from './words.ts';
+
+const { registry, registration } = defineProps<{ registry: Registry; registration: Registration }>();
+defineEmits<{ way: [Enrolment['way']]; retake: [] }>();
+
+/** Staff need this long to enter digits that the owner has just read out. */
+const RENEW_BEFORE_MS = 120_000;
+
+const TEXTS = {
+  heading: bilingual('请工作人员核对', 'Ask staff to check your ID'),
+  how: bilingual(
+    '见面或视频时，打开这一页，出示身份证。',
+    'When you meet or have a video call, open this page and show your ID card.',
+  ),
+  howWithoutSlip: bilingual(
+    '没有通知单，要两位工作人员各核对一次。见面或视频时，打开这一页，出示身份证。',
+    'Without a slip, two staff members must each check you. When you meet or have a video call, open this page and show your ID card.',
+  ),
+  hasSlip: bilingual('我能拿到通知单', 'I can get my slip after all'),
+  toPhoto: bilingual('改成拍照登记', 'Register with a photo instead'),
+};
+const describeCount = (count: number): Bilingual =>
+  bilingual(
+    `已有 ${count} 位核对，还差 ${APPROVALS_WITHOUT_SLIP - count} 位`,
+    `${count} of ${APPROVALS_WITHOUT_SLIP} checks done`,
+  );
+
+const request = shallowRef<Schema<'CheckRequest'>>();
+const problem = usePolling(async () => {
+  if (request.value && serviceNow() < Date.parse(request.value.expires_at) - RENEW_BEFORE_MS) return refresh(registry);
+  request.value = await requestCheck(registry.community, { key: registration.key });
+});
+
+const { offer } = registry;
+const enrolment = computed(() => registration.enrolment);
+const hasNoSlip = computed(() => enrolment.value.way === 'no_slip');
+const checks = computed(() => enrolment.value.own?.checks.filter(({ state }) => state === 'valid') ?? []);
+/** Why an earlier approval does not count. */
+const hindrance = computed(() => checks.value.map(findHindrance).find(Boolean));
+</script>
+
+<template>
+  <div>
+    <FocusedHeading :key="enrolment.way">{{ t(TEXTS.heading) }}</FocusedHeading>
+    <OwnerLine :registration="registration" />
+    <p v-if="hindrance" class="panel warn small">{{ t(hindrance) }}</p>
+    <p class="small">{{ t(hasNoSlip ? TEXTS.howWithoutSlip : TEXTS.how) }}</p>
+    <p v-if="hasNoSlip" class="panel good centre" role="status">
+      <b>{{ t(describeCount(enrolment.live_approvals)) }}</b>
+    </p>
+    <p v-if="problem" class="panel warn small" role="alert">{{ problem.message }}</p>
+    <ProofPart v-if="offer.needs_proof" :registry="registry" :registration="registration" />
+    <LiveCode :offer="offer" :serial="request?.serial ?? ''" :barred="checks.map(({ witness }) => witness)">
+      <ProofPart v-if="!offer.needs_proof" :registry="registry" :registration="registration" />
+      <div class="register-others">
+        <GoRow
+          v-if="hasNoSlip"
+          :icon="ScanLine"
+          :label="TEXTS.hasSlip"
+          @click="$emit('way', enrolment.has_photo && offer.takes_photos ? 'photo' : 'live')"
+        />
+        <template v-else>
+          <GoRow
+            v-if="offer.gives_links"
+            :icon="FileQuestion"
+            :label="SHARED_TEXTS.noSlip"
+            @click="$emit('way', 'no_slip')"
+          />
+          <GoRow
+            v-if="offer.takes_photos && enrolment.own?.code"
+            :icon="Camera"
+            :label="TEXTS.toPhoto"
+            @click="$emit('retake')"
+          />
+        </template>
+      </div>
+      <slot />
+    </LiveCode>
+  </div>
+</template>

@@ -1,0 +1,45 @@
+<script setup lang="ts">
+/** Leads from other screens to this browser's registrations, and straight to a ballot that needs no slip. */
+import { computed } from 'vue';
+import { listRegistrations } from '../../base/identity/registrations.ts';
+import { useQuery } from '../../base/query.ts';
+import { bilingual, t } from '../../i18n/index.ts';
+import { linkTo } from '../place.ts';
+import BallotButton from './BallotButton.vue';
+import HeldRow from './HeldRow.vue';
+import './register.css';
+import { loadRegistry, needsNoSlip } from './registry.ts';
+
+const { community } = defineProps<{ community: string }>();
+
+const HEADING = bilingual('我的登记', 'My registration');
+
+// Most visitors hold none, and the screen around this is useful even if the request fails.
+const query = useQuery(async () =>
+  (await listRegistrations(community)).length > 0 ? loadRegistry(community) : undefined,
+);
+
+/** Between polls, a settled registration needs no attention. */
+const shown = computed(
+  () =>
+    query.value?.held.filter(
+      ({ enrolment }) => query.value?.poll ?? !['enrolled', 'ended'].includes(enrolment.stage),
+    ) ?? [],
+);
+</script>
+
+<template>
+  <section v-if="query.value && shown.length > 0" class="card lines register-held" aria-labelledby="own-registrations">
+    <h2 id="own-registrations">{{ t(HEADING) }}</h2>
+    <template v-for="registration in shown" :key="registration.number">
+      <a class="go" :href="`/e/${community}${linkTo('register', registration.number)}`">
+        <HeldRow :registration="registration" />
+      </a>
+      <BallotButton
+        v-if="query.value.poll?.state === 'open' && needsNoSlip(query.value, registration)"
+        :poll="query.value.poll.id"
+        :registration="registration"
+      />
+    </template>
+  </section>
+</template>
