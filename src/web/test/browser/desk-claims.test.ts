@@ -212,7 +212,8 @@ test('a supervisor compares a repeat, overrules and undoes, but cannot change th
   const repeat = await register(office, '101', '丁建国');
 
   const { page: chairsPage } = await sitDown(browser, program, chair, `/c/${community}/claims`);
-  await chairsPage.getByText(/有 \d 份照片要由同事核对。 通知单由负责人打印/).waitFor();
+  await chairsPage.getByText(/有 1 份照片要由同事核对。\s*通知单由负责人打印/).waitFor();
+  await chairsPage.getByText('您可以先改名册').waitFor();
   await expect(chairsPage.locator('.claim-picture')).toHaveCount(0);
 
   const supervisor = await (await program.operator()).brings(community, 'supervisor');

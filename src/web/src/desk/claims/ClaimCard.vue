@@ -104,6 +104,9 @@ onMounted(() => heading.value?.focus({ preventScroll: true }));
     <AskedPart v-slot="{ value: looked }" :asked="claimQuery">
       <p v-if="wasChangedElsewhere && work !== 'record'" class="panel warn" role="alert">{{ t(TEXTS.changed) }}</p>
       <p v-if="looked.value.enrolment?.photo_hidden && work !== 'live'" class="panel">
+        <b v-if="work === 'roll'">
+          {{ t(PHOTO_TEXTS.leftToColleague) }}{{ ' ' }}
+        </b>
         {{ t(looked.value.enrolment.photo_hidden) }}
       </p>
       <ClaimFacts v-if="work !== 'photo'" :community="community" :details="looked.value" :work="work" />

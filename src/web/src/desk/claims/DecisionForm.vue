@@ -45,7 +45,7 @@ const isRejecting = computed(() => isRejection(fields.value));
 
 /** A flat that is on the roll cannot be added, and one that is not has no owners to change. */
 function isApplicable({ value }: Decision): boolean {
-  if (isRejection(value)) return details.claim.state === 'open';
+  if (isRejection(value)) return details.claim.state === 'open' && !details.enrolment?.photo_hidden;
   if (!mayChangeRoll) return false;
   if (value === 'identifies') return details.is_owner_unknown;
   if (details.is_owner_unknown) return false;

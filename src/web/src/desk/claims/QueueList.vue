@@ -62,11 +62,16 @@ watch([() => selected, nav], revealSelected, { flush: 'post' });
 <template>
   <nav ref="nav" class="card review-queue claim-queue" :aria-label="t(QUEUE_TEXTS.list)">
     <div class="claim-rows">
+      <p v-if="queue.for_colleagues" class="note">
+        <b>{{ t(QUEUE_TEXTS.forColleagues(queue.for_colleagues.count)) }}</b>
+        <br />
+        {{ t(queue.for_colleagues.reason) }}
+      </p>
       <section v-for="({ heading, entries }, index) in days" :key="index">
         <h2>{{ t(heading) }}</h2>
         <QueueRows :community="community" :entries="entries" :selected="selected" />
       </section>
-      <h2 v-if="queue.in_review.count === 0">{{ t(QUEUE_TEXTS.dueToday(0)) }}</h2>
+      <h2 v-if="queue.in_review.count === 0 && !queue.for_colleagues">{{ t(QUEUE_TEXTS.dueToday(0)) }}</h2>
       <p v-if="queue.in_review.count > queue.in_review.items.length" class="soft small">
         {{ t(QUEUE_TEXTS.more(queue.in_review.count - queue.in_review.items.length)) }}
       </p>

@@ -35,7 +35,7 @@ const queueQuery = useQuery(() =>
 const chosenNumber = ref('');
 watch(
   () => route.query['claim'],
-  (number) => (chosenNumber.value = String(number ?? '')),
+  (number) => (chosenNumber.value = String(number ?? '').replace('-', '')),
   { immediate: true },
 );
 
@@ -110,23 +110,20 @@ async function catchUp(outdated: Claim): Promise<void> {
 <template>
   <h1 class="unseen">{{ t(QUEUE_TEXTS.heading) }}</h1>
   <PageActions>
-    <p class="previous-claim" role="status">
+    <p class="claims-status previous-claim" role="status">
       <RouterLink v-if="previous" :to="linkToClaim(community, previous.claim)">
         {{ t(OUTCOMES[previous.outcome](room(flatOf(previous.claim)))) }}
       </RouterLink>
     </p>
-    <p v-if="queueQuery.value" class="soft">{{ t(QUEUE_TEXTS.enrolled(queueQuery.value.enrolled_count)) }}</p>
+    <p v-if="queueQuery.value" class="claims-status soft">
+      {{ t(QUEUE_TEXTS.enrolled(queueQuery.value.enrolled_count)) }}
+    </p>
     <RouterLink v-if="hasPublicAddress()" class="button" :to="linkTo('claims/live', community)">
       <AppIcon :icon="ScanLine" />{{ t(QUEUE_TEXTS.checkLive) }}
     </RouterLink>
   </PageActions>
 
   <AskedPart v-slot="{ value: queue }" :asked="queueQuery">
-    <p v-if="queue.for_colleagues" class="panel">
-      <b>{{ t(QUEUE_TEXTS.forColleagues(queue.for_colleagues.count)) }}</b>
-      {{ ' ' }}{{ t(queue.for_colleagues.reason) }}
-    </p>
-
     <div class="grid claims-work">
       <QueueList :community="community" :queue="queue" :selected="claim?.number" :open-part="part" @open="open" />
       <section v-if="isReloading" class="card" aria-busy="true"></section>

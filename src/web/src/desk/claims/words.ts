@@ -100,6 +100,10 @@ export const PHOTO_TEXTS = {
   photo: bilingual('身份证和纸条', 'ID card and note'),
   newPhoto: bilingual('这次的照片', 'New photo'),
   earlierPhoto: bilingual('上次的照片', 'Earlier photo'),
+  leftToColleague: bilingual(
+    '您可以先改名册，照片留给同事核对。',
+    'You can update the roll now, and leave the photo to a colleague.',
+  ),
   expected: bilingual('照片上应该是', 'The photo should show'),
   idEnding: bilingual('名册上的证件号，后四位', 'End of the ID number on the roll'),
   noId: bilingual('名册上没有记，不用对', 'The roll has none to compare'),
@@ -202,8 +206,8 @@ export const DECISION_TEXTS = {
   undo: bilingual('撤销这个登记', 'Undo this registration'),
   undoReason: bilingual('为什么不该通过', 'Why should it have been rejected?'),
   undoEffect: bilingual(
-    '确认错了才撤销。登记人会从这一户去掉，原来的业主恢复；登记时补上的房屋也会去掉。已经发布会议公告的表决，房屋和面积不变，换回业主要第二个人复核。',
-    'Use this only if the registration was confirmed by mistake. The applicant is removed and the former owners return. A flat that it added is removed too. Announced polls keep their flats and areas, and need a second reviewer to change an owner.',
+    '确认错了才撤销。登记人会从这一户去掉，原来的业主恢复；登记时补上的房屋也会去掉，但全小区总数里有它的，会留下，记为业主不详。已经发布会议公告的表决，房屋和面积不变，换回业主要第二个人复核。',
+    'Use this only if the registration was confirmed by mistake. The applicant is removed and the former owners return. A flat that it added is removed too, unless the official totals need it. It then stays with an unknown owner. Announced polls keep their flats and areas, and need a second reviewer to change an owner.',
   ),
   undoApprovalEffect: bilingual(
     '那部手机不能再用来投票，名册不变。已经投出的票仍然算数；是冒名投的，请录入异议。',
