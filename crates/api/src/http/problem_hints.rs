@@ -368,8 +368,8 @@ const HINTS: &[(&[&str], Text)] = &[
          `POST …/public/polls/{poll}/cast-sessions/token`.",
     ]),
     (&["registration_key_needed", "registration_moved"], [
-        "在 `Yepiao-Secret` 里发送登记的 `key`；换了手机的，用 `POST …/public/claims/{number}/move` 取得新的。",
-        "Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from \
+        "请发送登记的 `key`；换了手机的，用 `POST …/public/claims/{number}/move` 取得新的。",
+        "Send the registration's `key` as the secret. A new phone gets one from \
          `POST …/public/claims/{number}/move`.",
     ]),
     (&["photo_missing"], [
@@ -378,9 +378,9 @@ const HINTS: &[(&[&str], Text)] = &[
          `POST …/check-requests/confirm`.",
     ]),
     (&["second_approval_needed"], [
-        "把 `key` 提交到 `POST …/owner/check-requests`，再由两位工作人员各自把 `serial` 提交到 `POST …/check-requests/confirm`。",
-        "Send the `key` to `POST …/owner/check-requests`. Two staff members then each send its \
-         `serial` to `POST …/check-requests/confirm`.",
+        "把 `key` 提交到 `POST …/public/communities/{community}/owner/check-requests`，再由两位工作人员各自把 `serial` 提交到 `POST …/check-requests/confirm`。",
+        "Send the `key` to `POST …/public/communities/{community}/owner/check-requests`. Two \
+         staff members then each send its `serial` to `POST …/check-requests/confirm`.",
     ]),
     (&["not_recognised"], [
         "把短信验证码提交到 `POST …/public/polls/{poll}/cast-sessions/confirm`，或等工作人员调用 `POST …/attestations` 后重试。",

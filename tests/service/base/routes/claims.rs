@@ -155,7 +155,7 @@ pub(super) const TABLE: &[RouteCase] = &[
         path: "/api/v1/public/polls/{poll}/ballot-links",
         who: Anybody,
         body: |_| json!({ "key": "unknown" }),
-        status: 404,
+        status: 409,
     },
     RouteCase {
         method: "POST",

@@ -145,8 +145,9 @@ async fn change_way(call: Call, path: PathParams<ClaimNumberPath>, body: Body<Ne
     call.check_attempt_limit()?;
     let key = call.secret();
     let state = call.write_anonymous_value(move |ctx| {
+        let NewWay { way } = body.read()?;
         let claim = keys::find_by_number(ctx, &path.number, &key)?;
-        own::change_way(ctx, &claim, body.read()?.way)?;
+        own::change_way(ctx, &claim, way)?;
 
         let changed = keys::find_by_number(ctx, &path.number, &key)?;
         reply::json(200, &ClaimState::load(ctx, changed, Proof::Key)?)
