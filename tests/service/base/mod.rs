@@ -13,6 +13,7 @@ mod privacy_roll;
 mod privacy_timeline;
 mod proxies;
 mod races;
+mod registering_at_once;
 mod request_errors;
 mod routes;
 mod security;
