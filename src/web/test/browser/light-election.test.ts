@@ -8,14 +8,14 @@ import type { Schema } from '../../src/base/asked.ts';
 import { DAY } from '../../src/desk/local-time.ts';
 import { readCertificate, unzip } from './bundle.ts';
 import { readCodes } from './copier.ts';
-import { goTo, openTab } from './desk.ts';
+import { goTo } from './desk.ts';
 import { fileResult, setUpCommunity } from './first-election.ts';
 import { expect, SPRING, test } from './fixtures.ts';
-import { acceptForms, sendForm, sendRegistration } from './forms.ts';
-import { checkOwner, openScanner } from './identity-check.ts';
+import { acceptForms, pressMain, sendForm, waitForStep } from './forms.ts';
+import { fillFlat } from './identity.ts';
 import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
 import type { Stage } from './stage.ts';
-import { findLink, pressButton, printSheet, Story } from './story.ts';
+import { findLink, pressButton, printSheet, SCAN, Story } from './story.ts';
 import { decrypt, joinTeam, makeKeys, nameTeam, openTask, type KeyHolder } from './team.ts';
 import { expectVerified } from './verifiers.ts';
 import { main, seeTitle } from './voter.ts';
@@ -142,11 +142,28 @@ async function publishRoll(election: Election): Promise<void> {
   await postNotices(election);
 }
 
+async function register(election: Election, owner: Owner): Promise<void> {
+  const phone = await openOnPhone(election, owner.flat, `/e/${election.stage.community}#/register`);
+  await pressButton(phone, '开始登记');
+  await fillFlat(phone, toUnit(owner.flat));
+  await phone.getByLabel(/^业主姓名/).fill(owner.name);
+  await pressMain(phone);
+  await phone.getByLabel('写好了，拍照').setInputFiles(SCAN);
+
+  if (owner === NEWCOMER) {
+    await phone.getByLabel('加拍证明').setInputFiles(SCAN);
+    await phone.getByText('第 1 张证明已收到').waitFor();
+  }
+  await phone.getByLabel('我同意用这张照片核对身份').check();
+  await pressMain(phone);
+  await waitForStep(phone, '登记收到了');
+  await phone.goto('about:blank');
+}
+
 /** Submits the forms. The newcomer is nominated before being added to the roll. */
 async function sendForms(election: Election): Promise<void> {
   const { page } = election.stage;
-  const newcomer = await openOnPhone(election, NEWCOMER.flat, `${page}#/claims`);
-  await sendRegistration(newcomer, { unit: toUnit(NEWCOMER.flat), name: NEWCOMER.name, phone: '19999990107' });
+  await register(election, NEWCOMER);
 
   for (const { flat, name } of CANDIDATES) {
     const phone = await openOnPhone(election, flat, page);
@@ -155,13 +172,11 @@ async function sendForms(election: Election): Promise<void> {
   }
 }
 
-async function confirmRegistration(chair: Page): Promise<void> {
-  await findLink(chair, 'claims').click();
-  await chair.getByRole('button', { name: /^开始审核/ }).click();
-  await chair.getByRole('button', { name: '查明了业主，补上姓名' }).click();
-  await chair.getByLabel(/^权证号/).fill('长房权字第1号');
-  await chair.getByRole('button', { name: '确认，看下一份' }).click();
-  await chair.getByText('都审完了').waitFor();
+/** Puts the newcomer on the roll, which also enrols her phone. */
+async function confirmNewcomer(member: Page): Promise<void> {
+  await findLink(member, 'claims').click();
+  await member.getByRole('button', { name: '确认，看下一份' }).click();
+  await member.getByText('都核对完了').waitFor();
 }
 
 async function publishCandidates(election: Election): Promise<void> {
@@ -169,11 +184,12 @@ async function publishCandidates(election: Election): Promise<void> {
   await story.skipTo(await findPlannedMorning(election, 'candidates_published'));
   await story.reopenConsole(chair);
   await chair.getByText('同事现在可以审查报名了').waitFor();
-  await confirmRegistration(chair);
+  await story.reopenConsole(first);
+  await confirmNewcomer(first);
 
+  await story.reopenConsole(second);
   for (const reviewer of [first, second]) {
-    await story.reopenConsole(reviewer);
-    await findLink(reviewer, 'candidates').click();
+    await openTask(reviewer, 'candidates');
     await acceptForms(reviewer, CANDIDATES.length);
   }
 
@@ -225,13 +241,17 @@ async function deliverSlips({ chair }: Election): Promise<Record<string, string>
   return links;
 }
 
-async function checkOwners(election: Election): Promise<void> {
-  const { stage, second } = election;
-  await openTab(second, '当面核验');
-  await openScanner(second);
+async function approvePhotos(election: Election): Promise<void> {
+  const { second } = election;
+  const owners = PHONE_VOTERS.filter((owner) => owner !== NEWCOMER);
+  for (const owner of owners) await register(election, owner);
 
-  for (const { flat, name } of PHONE_VOTERS)
-    await checkOwner(await openOnPhone(election, flat, `/e/${stage.community}#/me`), second, flat, name);
+  await openTask(second, 'claims');
+  for (const { name } of owners) {
+    await second.getByRole('heading', { name }).waitFor();
+    await second.getByRole('button', { name: '通过，看下一份' }).click();
+  }
+  await second.getByText('都核对完了').waitFor();
 }
 
 async function handOutPapers({ first }: Election): Promise<Paper[]> {
@@ -329,7 +349,7 @@ test('three people elect a committee without SMS, within 195 fixed actions and 4
   const holders = await watch.measure('keys', () => shareKeys(election, folder));
   await election.chair.getByText('已经全部锁定').waitFor();
   const links = await watch.measure('slips', () => deliverSlips(election));
-  await watch.measure('in-person checks', () => checkOwners(election));
+  await watch.measure('registrations', () => approvePhotos(election));
   const papers = await watch.measure('paper ballots', () => handOutPapers(election));
   await watch.measure('voting', () => vote(election, links));
   await watch.measure('paper count', () => countBox(election, papers));

@@ -52,6 +52,10 @@ class Visitor extends Tourist {
   }
 
   async approve(): Promise<void> {
+    // Every receipt has this reminder, in the style of a warning.
+    for (const text of this.warnings)
+      if (/^(?:手写的纸条请留好|Keep your handwritten note)/.test(text)) this.warnings.delete(text);
+
     await expect(this.page.getByRole('button', { name: APPROVE })).toBeEnabled(PATIENTLY);
     await this.see(APPROVE, 'approve');
     await this.press(APPROVE);
@@ -141,8 +145,8 @@ test('elects the visitor with the sample, in English throughout', { tag: '@core'
   await page.goto(`${tour.origin}/desk`);
   await page.getByText('The tour needs no password').waitFor();
 
-  // Only the language switch is in Chinese.
-  expect([...chinese]).toEqual(['中文']);
+  // Only the language switch and the words on the note are in Chinese.
+  expect([...chinese]).toEqual(['中文', '业主投票']);
 });
 
 test('elects the visitor on a phone at 360 px, in Chinese and over plain HTTP', async () => {
