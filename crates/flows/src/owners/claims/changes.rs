@@ -84,7 +84,9 @@ pub(super) fn enter_queue(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
 
 /// Changes how the owner wants to be checked. Approvals that she already has stay valid.
 pub(crate) fn change_way(ctx: &mut Context<'_>, claim: &Claim, way: Way) -> Result<()> {
-    if claim.state != ClaimStatus::Confirmed || way == Way::Photo {
+    // A confirmed registration can go back to the photo that it has, but cannot get a new one.
+    let needs_photo = way == Way::Photo && photo::find(ctx, &claim.id)?.is_none();
+    if claim.state != ClaimStatus::Confirmed || needs_photo {
         lock_for_claimant(ctx, claim)?;
     }
     if claim.state == ClaimStatus::Rejected {
