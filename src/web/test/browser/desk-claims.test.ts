@@ -165,8 +165,9 @@ test('a photo that the reviewer has not seen is never approved', async ({ browse
   });
 
   await test.step('a second press does nothing while the next photo loads, or as it appears', async () => {
-    const photoMayLoad = Promise.withResolvers<void>();
-    await page.route('**/files/*', (route) => photoMayLoad.promise.then(() => route.continue()), { times: 1 });
+    let releasePhoto = (): void => undefined;
+    const photoMayLoad = new Promise<void>((resolve) => (releasePhoto = resolve));
+    await page.route('**/files/*', (route) => photoMayLoad.then(() => route.continue()), { times: 1 });
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: '李秀英' }).waitFor();
     await page.keyboard.press('Enter');
@@ -176,7 +177,7 @@ test('a photo that the reviewer has not seen is never approved', async ({ browse
         document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
       document.addEventListener('load', () => setTimeout(press), { capture: true, once: true });
     });
-    photoMayLoad.resolve();
+    releasePhoto();
     await waitForPhotoOf(page, '李秀英');
     expect(approvals).toHaveLength(2);
   });
@@ -280,7 +281,7 @@ test('two live approvals take six actions, and another owner’s digits are refu
   expect(await readStatus(office, absent)).toBe('enrolled');
   expect((await readFirstActions()) + (await readSecondActions())).toBe(6);
 
-  const { items } = await colleague.ok<{ items: Schema<'CheckedOwner'>[] }>(
+  const { items } = await colleague.ok<{ items: { check: Schema<'AdvanceCheck'> }[] }>(
     'GET',
     `/api/v1/communities/${office.community}/identity-checks`,
   );

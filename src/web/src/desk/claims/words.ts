@@ -120,7 +120,7 @@ export const PHOTO_TEXTS = {
   ),
   thenVotes: bilingual('通过以后，业主扫通知单就能投票', 'The owner can then vote with her slip'),
   thenLive: bilingual('通过以后，还要和业主本人核对', 'The owner will still need a live check'),
-  doNotDeliver: bilingual('这一户的通知单，请让别人去印、去送。', 'Someone else must print and deliver the slip.'),
+  doNotDeliver: bilingual('通知单请让别人去印、去送。', 'Someone else must print and deliver the slip.'),
   reject: bilingual('退回：', 'Reject:'),
   wasRejected: (reason: Bilingual | undefined): Bilingual =>
     reason ? bilingual(`已退回：${reason.zh}`, `Rejected: ${reason.en}`) : bilingual('已退回', 'Rejected'),
