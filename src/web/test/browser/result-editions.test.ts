@@ -54,6 +54,7 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
     const body = { unit: { building: '3', stair: '2', room: OWNERS[0][0] }, name: OWNERS[0][1], way: 'live' };
     await program.ok('POST', `/api/v1/public/communities/${stage.community}/claims`, { body });
 
+    await stage.chair.signIn();
     const claims = `/api/v1/communities/${stage.community}/claims`;
     const { items } = await stage.chair.ok<{ items: [{ id: string }] }>('GET', claims);
     const claim = `${claims}/${items[0].id}`;
@@ -81,7 +82,7 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
       await shoot(page, 'public-edition-360');
       expect(await page.locator('.panel.warn, .panel.bad').count()).toBe(0);
       await page.getByText('怎样核验是不是本人：短信验证码 8 人。').waitFor();
-      await page.getByText('已通过 0 份，等待核对 0 份，没有通过 1 份。').waitFor();
+      await page.getByText('已通过 0 份，等待核对 0 份，退回 1 份。').waitFor();
 
       await page.getByText('看其余 1 位候选人').click();
       const rows = await readLines(page.locator('.ranking > li'));

@@ -32,7 +32,7 @@ export function describeRegistrations(counts: Schemas['RegistrationCounts']): Bi
   if (approved + waiting + rejected === 0) return undefined;
 
   return bilingual(
-    `投票截止时，业主登记已通过 ${count(approved)} 份，等待核对 ${count(waiting)} 份，没有通过 ${count(rejected)} 份。`,
-    `Registrations when voting ended: ${count(approved)} approved, ${count(waiting)} waiting for review, ${count(rejected)} rejected.`,
+    `投票截止时，业主登记已通过 ${count(approved)} 份，等待核对 ${count(waiting)} 份，退回 ${count(rejected)} 份。`,
+    `Registrations when voting ended: ${count(approved)} approved, ${count(waiting)} awaiting review and ${count(rejected)} returned.`,
   );
 }
