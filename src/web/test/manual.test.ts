@@ -68,7 +68,7 @@ it('links are rewritten to service URLs, and a broken link fails the build', () 
     '/help/tellers#count',
     '/help/chair#roll',
   ]);
-  for (const link of ['../desk.md', 'nobody.md', 'tellers.md#roll', '#count'])
+  for (const link of ['../desk.md', 'nobody.md', 'tellers.md#today', '#count'])
     expect(() => resolve(link), link).toThrow('leads nowhere');
 });
 
