@@ -174,6 +174,17 @@ fn an_absent_owner_who_adds_her_deed_still_gets_her_call(server: &Server) {
     vote.scan(0, &registration).problem(403, "check_missing");
 }
 
+fn an_owner_who_finds_her_slip_after_all_goes_back_to_her_photo(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let registration = vote.enrol(&owner(0));
+    for (way, stage) in [("no_slip", "needs_live_check"), ("photo", "enrolled")] {
+        assert_eq!(registration.change_way(way).ok(200)["enrolment"]["stage"], stage);
+    }
+
+    assert_eq!(vote.read_queue(&vote.member)["live_checks"]["count"], 0);
+    assert_eq!(vote.scan(0, &registration).ok(200)["level"], "photo");
+}
+
 fn the_last_day_is_for_live_checks_and_paper(server: &Server) {
     let mut vote = PhoneVote::new(server, 4);
     let community = vote.open.poll.community.clone();
@@ -206,5 +217,6 @@ stories!(
     an_owner_who_lost_her_key_and_her_note_registers_again,
     an_owner_whose_photo_is_rejected_retakes_it_or_is_checked_live,
     an_absent_owner_who_adds_her_deed_still_gets_her_call,
+    an_owner_who_finds_her_slip_after_all_goes_back_to_her_photo,
     the_last_day_is_for_live_checks_and_paper,
 );

@@ -81,12 +81,16 @@ fn two_live_approvals_from_linked_accounts_are_disclosed(server: &Server) {
     let open = &desk.open;
     let community = &open.poll.community;
 
-    // Neither account is linked to the chair who printed the slips.
-    let second_chair = open.sign_in_operator().add_staff(community, "chair");
-    let invited =
-        server.accept_invitation_as(&second_chair.invite(community, "member"), SUBSTITUTE);
+    // None of these accounts is linked to the chair who printed the slips.
+    let add = |inviter: &Person<'_>, role: &str, name: &str| {
+        server.accept_invitation_as(&inviter.invite(community, role), name)
+    };
+    let second_chair = add(&open.sign_in_operator(), "chair", "孙副组长");
+    let invited = add(&second_chair, "member", SUBSTITUTE);
+    let namesake = add(&second_chair, "member", "孙副组长");
 
-    for (voter, approvers) in [(0, desk.tellers.each_ref()), (1, [&second_chair, &invited])] {
+    let pairs = [desk.tellers.each_ref(), [&second_chair, &invited], [&second_chair, &namesake]];
+    for (voter, approvers) in pairs.into_iter().enumerate() {
         let absent = Registration::new(server, community, &owner(voter), "no_slip");
         for approver in approvers {
             absent.approve_live(approver, "video").ok(200);
@@ -97,7 +101,7 @@ fn two_live_approvals_from_linked_accounts_are_disclosed(server: &Server) {
     desk.closes();
     publish(&mut desk.open);
     let addenda = verify_record(&desk.open)["addenda"].take();
-    assert_eq!((&addenda[0]["kind"], &addenda[0]["count"]), (&json!("linked_accounts"), &json!(1)));
+    assert_eq!((&addenda[0]["kind"], &addenda[0]["count"]), (&json!("linked_accounts"), &json!(2)));
 }
 
 fn the_result_does_not_deny_a_confirmation_that_came_after_the_first_act(server: &Server) {
