@@ -87,7 +87,8 @@ fn two_live_approvals_from_linked_accounts_are_disclosed(server: &Server) {
     };
     let second_chair = add(&open.sign_in_operator(), "chair", "孙副组长");
     let invited = add(&second_chair, "member", SUBSTITUTE);
-    let namesake = add(&second_chair, "member", "孙副组长");
+    // This one takes the first chair's name, so the ballot has it with a mark.
+    let namesake = add(&second_chair, "member", "高志强");
 
     let pairs = [desk.tellers.each_ref(), [&second_chair, &invited], [&second_chair, &namesake]];
     for (voter, approvers) in pairs.into_iter().enumerate() {
