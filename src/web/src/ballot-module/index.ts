@@ -23,7 +23,11 @@ interface Context {
   readonly engine: Engine;
 }
 
-export const openBallot: typeof Public.openBallot = async (link, { language = 'zh' } = {}) => {
+/** The other levels follow from a registration, so a voter cannot choose them. */
+const isMethod = (level: string): level is Public.Ballot['methods'][number] =>
+  ['sms', 'witness', 'official', 'digits'].includes(level);
+
+export const openBallot: typeof Public.openBallot = async (link, { language = 'zh', key: registrationKey } = {}) => {
   const { origin, slip } = parseLink(link);
   const client = new PollClient(origin, slip.poll, language);
   const engine = new Engine();
@@ -32,6 +36,7 @@ export const openBallot: typeof Public.openBallot = async (link, { language = 'z
   const poll = await client.json<Schemas['PublicPoll']>('');
   const questions = await loadQuestions(context, slip);
   const { session, voter, levels, pairing, lacks_phone: lacksPhone } = await beginSession(context, slip);
+  if (registrationKey !== undefined) await client.json('/cast-sessions/check', { session, passes: [registrationKey] });
 
   // Sorting these in place for display would make the caller's indexes point to other answers.
   Object.freeze(questions);
@@ -44,7 +49,7 @@ export const openBallot: typeof Public.openBallot = async (link, { language = 'z
     questions,
     withdrawn: poll.struck.map(({ name }) => name),
     voter: { room: voter.room, name: voter.name },
-    methods: lacksPhone ? levels.filter((level) => level !== 'sms') : levels,
+    methods: levels.filter(isMethod).filter((method) => method !== 'sms' || !lacksPhone),
     serial: slip.serial,
     pairing,
 

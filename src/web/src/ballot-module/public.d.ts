@@ -4,12 +4,19 @@
  * Whoever runs this module sees the voter's credential and choices, and could change the choices.
  */
 
-/** Opens the ballot of a slip's link. Rejects if that slip cannot vote now. */
+/**
+ * Opens the ballot of a link, which comes from a slip or from `POST …/ballot-links`. Rejects if it cannot vote now.
+ */
 export declare function openBallot(link: string, options?: Options): Promise<Ballot>;
 
 export interface Options {
   /** The language of the service's error messages. The default is `zh`. */
   readonly language?: 'zh' | 'en';
+  /**
+   * The key of the owner's approved registration. It confirms her identity, so you can call `cast` at once. If it does
+   * not open this ballot, `openBallot` rejects, usually with `check_missing`.
+   */
+  readonly key?: string;
 }
 
 export interface Ballot {
@@ -19,7 +26,7 @@ export interface Ballot {
   readonly withdrawn: readonly string[];
   /** Whose slip this is. The name is masked. */
   readonly voter: { readonly room: string; readonly name: string };
-  /** How this voter can confirm their identity. */
+  /** How this voter can confirm their identity without a `key`. */
   readonly methods: readonly ('sms' | 'witness' | 'official' | 'digits')[];
   /** For `witness`: the slip's serial, which the teller enters together with `pairing`. */
   readonly serial: string;

@@ -10,6 +10,7 @@ import type * as Module from '../../src/ballot-module/public.d.ts';
 import { EmptyDemo } from './empty-demo.ts';
 import { expect, test } from './fixtures.ts';
 import { run } from './program.ts';
+import { RegisteredOwners } from './registered-owner.ts';
 
 const AGAINST = [[1]];
 const servers: Server[] = [];
@@ -67,6 +68,10 @@ async function verifyRecord(pollUrl: string, receipt: string): Promise<unknown> 
   }
 }
 
+test.afterAll(() => {
+  for (const server of servers) server.close();
+});
+
 test.describe('the ballot module', { tag: '@core' }, () => {
   let demo: EmptyDemo;
   let page: Page;
@@ -86,7 +91,6 @@ test.describe('the ballot module', { tag: '@core' }, () => {
   test.afterAll(async () => {
     demo?.stop();
     await page?.close();
-    for (const server of servers) server.close();
   });
 
   test('lets only the listed origin read public data, and never with cookies', async ({ browser }) => {
@@ -150,5 +154,61 @@ test.describe('the ballot module', { tag: '@core' }, () => {
       receipt: { fate: 'counts' },
       items: [{ options: [0, 1, 0].map((people) => ({ both: { people } })) }],
     });
+  });
+});
+
+test('the ballot module votes with the key of a registration', { tag: '@core' }, async ({
+  page,
+  request,
+  startProgram,
+}) => {
+  const origin = await startApp();
+  const program = await startProgram({ options: ['--test-without', 'sms', '--cors-origins', origin] });
+  const owners = await RegisteredOwners.prepare(program);
+  await owners.openVoting();
+  await page.goto(origin);
+  const module = await page.evaluateHandle(
+    (url) => import(url) as Promise<typeof Module>,
+    `${program.url}/api/ballot.mjs`,
+  );
+
+  /** Returns the receipt, or the error's code. */
+  const vote = (link: string, key: string): Promise<Module.Receipt | string> =>
+    module.evaluate(
+      ({ openBallot }, given) =>
+        openBallot(given.link, { key: given.key })
+          .then((ballot) => ballot.cast([[0]]))
+          .catch(({ code }: Module.BallotError) => code),
+      { link, key },
+    );
+  const fetchLinks = (key: string): Promise<{ code?: string; items?: { link: string }[] }> =>
+    page.evaluate(
+      async ({ url, body }) => {
+        const response = await fetch(url, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
+        return (await response.json()) as object;
+      },
+      { url: `${program.url}/api/v1/public/polls/${owners.stage.poll}/ballot-links`, body: JSON.stringify({ key }) },
+    );
+
+  await test.step('a resident needs an approved photo and her own slip', async () => {
+    const resident = await owners.register(request, 1, 'photo');
+    const slip = owners.voting.slip(1);
+    expect(await vote(slip, resident.key)).toBe('check_missing');
+
+    await owners.approve(resident);
+    expect(await fetchLinks(resident.key)).toMatchObject({ code: 'second_approval_needed' });
+    expect(await vote(slip, resident.secret)).toBe('check_missing');
+    expect(await vote(owners.voting.slip(2), resident.key)).toBe('check_missing');
+    expect(await vote(slip, resident.key)).toMatchObject({ inLog: true });
+  });
+
+  await test.step('an absent owner gets her link after two live approvals', async () => {
+    const absent = await owners.register(request, 3, 'no_slip');
+    await owners.approveByVideo(absent, owners.reviewer);
+    expect(await fetchLinks(absent.key)).toMatchObject({ code: 'second_approval_needed' });
+
+    await owners.approveByVideo(absent, owners.colleague);
+    const { items } = await fetchLinks(absent.key);
+    expect(await vote(items?.[0]?.link ?? '', absent.key)).toMatchObject({ inLog: true });
   });
 });
