@@ -1,5 +1,5 @@
 /** Tells an owner how far this phone is from opening her ballot. */
-import { day } from '../base/figures.ts';
+import { day, room } from '../base/figures.ts';
 import type { Schema } from '../base/query.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
 import { listUsableChecks, listValidChecks, type HeldOwner } from './owners.ts';
@@ -170,4 +170,13 @@ export function findStanding(owners: readonly HeldOwner[], poll: Poll): Standing
     standings[0] ??
     UNREGISTERED
   );
+}
+
+export const nameFlat = ({ unit }: HeldOwner): Bilingual => room({ building: '', room: '', ...unit });
+
+/** Describes each flat that these owners have registered, or else says that there is none. */
+export function listStandings(owners: readonly HeldOwner[], poll: Poll): Standing[] {
+  const flats = [...new Set(owners.map((owner) => nameFlat(owner).zh))];
+  const groups = flats.map((flat) => owners.filter((owner) => nameFlat(owner).zh === flat));
+  return groups.length > 0 ? groups.map((group) => findStanding(group, poll)) : [UNREGISTERED];
 }

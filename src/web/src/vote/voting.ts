@@ -361,7 +361,7 @@ export async function confirm(level: 'sms' | 'digits', typed: string): Promise<v
   continueRecognised(state.session?.session ?? '');
 }
 
-/** Lists the owners on this phone whose slip this is. Its flat is not known until the poll has been prepared. */
+/** Lists the owners on this phone whose slip this is. Its flat is not known until voting opens, so then it lists all. */
 export function listSlipOwners(): HeldOwner[] {
   const voter = state.session?.voter;
   return state.owners?.filter((owner) => !voter || ownsSlip(owner, voter)) ?? [];

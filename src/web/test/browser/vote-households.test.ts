@@ -37,13 +37,14 @@ test('an owner in New York sees her three flats, their total area and the deadli
   });
   const { page } = await openSlip(browser, voting.slip(8), {}, context);
   await seeTitle(page, /这是您家的选票/);
-  expect(await text(page)).toMatch(/402[^]*还有：3\s栋\s2\s单元\s501\s*3\s栋\s2\s单元\s502[^]*237\.56[^]*北京时间/);
+  expect(await text(page)).toMatch(/北京时间[^]*402[^]*还有：3\s栋\s2\s单元\s501\s*3\s栋\s2\s单元\s502[^]*237\.56/);
   await isFitForTheOld(page, 'three-flats');
   await page.getByRole('button', { name: '大字' }).click();
-  const linesOfZone = await page.locator('dd', { hasText: '北京时间' }).evaluate(({ lastChild: words }) => {
+  const linesOfZone = await page.locator('.time', { hasText: '北京时间' }).evaluate(({ lastChild: words }) => {
     const range = document.createRange();
     range.selectNodeContents(words as Node);
     range.setStart(words as Node, words?.textContent?.indexOf('（') ?? 0);
+    range.setEnd(words as Node, (words?.textContent?.indexOf('）') ?? 0) + 1);
     return range.getClientRects().length;
   });
   expect(linesOfZone).toBe(1);

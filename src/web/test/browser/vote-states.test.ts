@@ -89,7 +89,7 @@ test('the voting page follows a poll from before it opens until it is cancelled'
     await see(browser, voting.slip(1), /这是您家的选票/, 'vote-whose', async (voter) => {
       const { page } = voter;
       // A day's end is said as that day's, not as the beginning of the next.
-      expect(await page.locator('main').innerText()).toMatch(/截止时间\s*\d+月\d+日 24:00/);
+      expect(await page.locator('main').innerText()).toMatch(/\d+月\d+日 24:00.* 截止/);
       for (const [button, words] of [
         ['我要纸质选票', /我要纸质选票/],
         ['请人帮忙', /请人帮忙/],

@@ -20,16 +20,13 @@ const number = ref<number>();
 
 async function object(): Promise<number> {
   const { voter, counts, approved_at: approvedAt = '' } = state.session ?? {};
-  const complaint = isAboutApproval
-    ? `我没有办过登记，但系统说这一户（通知单编号 ${serialShown()}）有手机登记通过，时间 ${approvedAt}`
-    : `我没有投过票，但系统说这张通知单（编号 ${serialShown()}）已有选票${counts ? `，时间 ${counts.at}` : ''}`;
+  const complaint = isAboutApproval ? T.notRegistered(serialShown(), approvedAt) : T.notCast(serialShown(), counts?.at ?? '—');
   const body = {
-    // The service takes no objections to ballots until voting opens.
-    about: state.trouble?.code === 'not_open_yet' ? 'roll' : 'ballot',
+    about: 'ballot',
     name: name.value.trim(),
     room: voter ? room(voter).zh : '—',
     contact: contact.value.trim(),
-    text: `${complaint}。请核对。${more.value.trim()}`,
+    text: complaint + more.value.trim(),
   };
   return (await fetchJson(`polls/${state.poll?.id ?? ''}/objections`, { body })).number;
 }

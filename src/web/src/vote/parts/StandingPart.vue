@@ -3,7 +3,7 @@
 import { computed, onBeforeUnmount, ref } from 'vue';
 import HelperPart from '../../base/HelperPart.vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import { findStanding, OTHER_PHONES_LINK } from '../standing.ts';
+import { findStanding, listStandings, nameFlat, OTHER_PHONES_LINK } from '../standing.ts';
 import { listSlipOwners, refreshOwners, state, type Poll } from '../voting.ts';
 import { W as VOTE_TEXTS } from '../words.ts';
 import RegisterLink from './RegisterLink.vue';
@@ -21,6 +21,7 @@ const { poll } = defineProps<{
 const TEXTS = {
   optionalTitle: bilingual('名册上没有您现在的手机号？', 'Is your current number not on the roll?'),
   optional: bilingual('登记一次，投票时就不用收验证码。', 'Register once, and you can vote without an SMS code.'),
+  otherFlat: bilingual('再登记一位业主', 'Register another owner'),
   samePhone: bilingual(
     '登记过的，请用当时那部手机扫通知单。当时用的微信，就还用微信。',
     'Already registered? Scan the slip with the same phone. If you used WeChat then, use it now.',
@@ -32,6 +33,7 @@ const standing = computed(() => {
   const isServiceLink = state.screen === 'factor' && state.session?.levels.length === 0;
   return isServiceLink && owners.length === 0 ? OTHER_PHONES_LINK : findStanding(owners, poll);
 });
+const cards = computed(() => listStandings(listSlipOwners(), poll));
 
 // If a request fails, the last standing stays on the screen until the next one succeeds.
 waiting(async () => {
@@ -58,23 +60,23 @@ onBeforeUnmount(() => window.removeEventListener('pageshow', refresh));
       <RegisterLink class="button main" :poll="poll" :number="standing.number">{{ t(standing.action) }}</RegisterLink>
     </div>
   </template>
-  <div v-else-if="state.owners" class="card" role="status">
-    <p v-if="isOptional && !standing.owner">
-      <b>{{ t(TEXTS.optionalTitle) }}</b>
-      <br />{{ t(TEXTS.optional) }}
+  <template v-else-if="state.owners">
+    <div v-for="({ title, text, action, owner, number }, index) in cards" :key="index" class="card" role="status">
+      <p v-if="owner" class="soft small last">{{ t(nameFlat(owner)) }} <span lang="zh-CN">{{ owner.name }}</span></p>
+      <p v-if="isOptional && !owner">
+        <b>{{ t(TEXTS.optionalTitle) }}</b>
+        <br />{{ t(TEXTS.optional) }}
+      </p>
+      <p v-else>
+        <b>{{ t(title) }}</b>
+        <br />{{ t(text) }}
+      </p>
+      <RegisterLink v-if="action" class="button" :class="{ main: !isOptional && !owner }" :poll="poll" :number="number">
+        {{ t(action) }}
+      </RegisterLink>
+    </div>
+    <p v-if="standing.owner && !state.session" class="last">
+      <RegisterLink class="quiet" :poll="poll">{{ t(TEXTS.otherFlat) }}</RegisterLink>
     </p>
-    <p v-else>
-      <b>{{ t(standing.title) }}</b>
-      <br />{{ t(standing.text) }}
-    </p>
-    <RegisterLink
-      v-if="standing.action"
-      class="button"
-      :class="{ main: !isOptional }"
-      :poll="poll"
-      :number="standing.number"
-    >
-      {{ t(standing.action) }}
-    </RegisterLink>
-  </div>
+  </template>
 </template>

@@ -13,7 +13,6 @@ import { pollOf } from '../slip.ts';
 import { TROUBLES, type Words } from '../troubles.ts';
 import { listSlipOwners, state, type Trouble } from '../voting.ts';
 import { W } from '../words.ts';
-import OtherPhoneNote from './OtherPhoneNote.vue';
 import RegisterLink from './RegisterLink.vue';
 import TitleLine from './TitleLine.vue';
 import TrackerPart from './TrackerPart.vue';
@@ -79,10 +78,7 @@ async function retry(): Promise<void> {
       <TrackerPart v-if="denial" :tracker="state.session?.counts?.tracker" />
     </div>
     <p v-if="hasNoBallot">{{ say(W.noBallotHint) }}</p>
-    <template v-if="isEarly && state.poll?.identity_checks !== undefined">
-      <StandingPart :poll="state.poll" :is-optional="mayGetCode" />
-      <OtherPhoneNote />
-    </template>
+    <StandingPart v-if="isEarly && state.poll?.identity_checks !== undefined" :poll="state.poll" :is-optional="mayGetCode" />
     <p>{{ say(words.next) }}</p>
     <NewOwnerLink v-if="isEarly && state.poll" :poll="state.poll" />
     <p v-if="minutes > 1">{{ say(W.soon) }} {{ minutes }} {{ say(W.minutes) }}</p>

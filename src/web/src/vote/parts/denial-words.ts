@@ -1,5 +1,5 @@
 /** Text for the screen on which an owner reports a ballot or a registration that is not theirs. */
-import { bilingual } from '../../i18n/text.ts';
+import { bilingual, chineseOnly } from '../../i18n/text.ts';
 
 export const TEXTS = {
   ifNotCast: bilingual(
@@ -14,6 +14,10 @@ export const TEXTS = {
     '这会作为异议登记，工作人员必须查清并公开答复。您写的内容会加密保存，只公布姓。',
     'Staff must investigate and answer publicly. Your details are encrypted, and only your surname is published.',
   ),
+  notCast: (serial: string, time: string) =>
+    chineseOnly(`我没有投过票，但系统说这张通知单（编号 ${serial}）已有选票，时间 ${time}。请核对。`),
+  notRegistered: (serial: string, time: string) =>
+    chineseOnly(`我没有办过登记，但系统说这一户（通知单编号 ${serial}）有手机登记通过，时间 ${time}。请核对。`),
   name: bilingual('姓名', 'Name'),
   contact: bilingual('电话', 'Telephone'),
   more: bilingual('想补充的话（可不填）', 'Anything else (optional)'),
