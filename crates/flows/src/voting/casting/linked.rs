@@ -40,16 +40,18 @@ struct Attestation {
 }
 
 impl WitnessedBallot {
-    /// A ballot records only its witness's name. If no attestation matches it, all of them are
-    /// returned, so that a change of name cannot hide a link.
+    /// A ballot records only its witnesses' names. If one of them matches no attestation, all
+    /// attestations are returned, so that a change of name cannot hide a link.
     fn select_witnesses(&self, mut attestations: Vec<Attestation>) -> Vec<Act> {
-        let matches = |attestation: &Attestation| {
+        let matches = |attestation: &Attestation, name: &String| {
             let period = attestation.act.span.from..=attestation.valid_until;
-            self.attested_by.contains(&attestation.name) && period.contains(&self.cast_at)
+            attestation.name == *name && period.contains(&self.cast_at)
         };
+        let names = &self.attested_by;
+        let is_found = |name| attestations.iter().any(|attestation| matches(attestation, name));
 
-        if attestations.iter().any(matches) {
-            attestations.retain(matches);
+        if !names.is_empty() && names.iter().all(is_found) {
+            attestations.retain(|attestation| names.iter().any(|name| matches(attestation, name)));
         }
         attestations.into_iter().map(|attestation| attestation.act).collect()
     }
