@@ -3,7 +3,7 @@ import { fetchJson } from '../../base/api.ts';
 import type { Form } from '../../base/form.ts';
 import { useSession } from '../../base/identity/session.ts';
 import type { Schema } from '../../base/query.ts';
-import { toUpload } from '../../base/upload-queue.ts';
+import { toUpload, uploadPatiently } from '../../base/upload-queue.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
 import { uploadEach, type UploadOutcome } from '../parts/upload-each.ts';
 
@@ -42,6 +42,7 @@ export async function fileClaim(
   return fetchJson(toRoute(community), {
     body,
     withCookies: body.way !== undefined,
+    repeat: uploadPatiently,
     headers: { ...key(body), ...(owner && { 'Yepiao-Secret': owner.pass }) },
   });
 }
