@@ -11,6 +11,7 @@ const SOURCES = fileURLToPath(new URL('../src/', import.meta.url));
 const LOOKUPS = [
   'public/check/CheckScreen.vue',
   'public/log/LogScreen.vue',
+  'public/register/MoveForm.vue',
   'public/roll/VoterList.vue',
   'vote/parts/FactorScreen.vue',
 ];

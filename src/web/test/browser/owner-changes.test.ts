@@ -86,7 +86,7 @@ test('shows a widow and her teller each step, and accepts the ballot that it pro
   await voting.opens();
   await page.goto('about:blank');
   await page.goto(voting.slip(1));
-  await page.getByText('何**').waitFor();
+  await page.getByText('何淑芬').waitFor();
   await main(page).click();
   await seeTitle(page, /绿园物业/);
   await chooseAll(voter);

@@ -97,13 +97,6 @@ async function sendPhoto(page: Page): Promise<void> {
   await waitForStep(page, '登记收到了');
 }
 
-async function openForm(browser: Browser, stage: Stage, owner: number): Promise<Phone> {
-  const phone = await openPhone(browser, `${toHome(stage)}#/register/new`);
-  await fillSender(phone.page, toSender(owner));
-  await waitForStep(phone.page, '请在纸上抄下');
-  return phone;
-}
-
 async function listClaims({ chair, community }: Stage): Promise<Schema<'Claim'>[]> {
   return (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
 }
@@ -230,7 +223,20 @@ test('an absent owner votes after two live approvals, without a slip', async ({ 
 });
 
 test('a returned photo is retaken, or replaced by a live check', async ({ browser, stage }) => {
-  const { page } = await openForm(browser, stage, 2);
+  const { page } = await openPhone(browser, `${toHome(stage)}#/register/new`);
+  // The first response is lost, and its cookie with it.
+  await page.route(
+    '**/claims',
+    async (route) => {
+      await route.fetch();
+      await page.context().clearCookies();
+      await route.abort();
+    },
+    { times: 1 },
+  );
+  await fillSender(page, toSender(2));
+  await page.getByText('您填的内容还在').waitFor();
+  await pressMain(page);
   const code = await readCode(page);
   await choosePicture(page, '写好了，拍照');
   await waitForStep(page, '字都看得清吗');

@@ -23,21 +23,14 @@ const RENEW_BEFORE_MS = 120_000;
 
 const TEXTS = {
   heading: bilingual('请工作人员核对', 'Ask staff to check your ID'),
-  how: bilingual(
-    '见面或视频时，打开这一页，出示身份证。',
-    'When you meet or have a video call, open this page and show your ID card.',
-  ),
-  howWithoutSlip: bilingual(
-    '没有通知单，要两位工作人员各核对一次。见面或视频时，打开这一页，出示身份证。',
-    'Without a slip, two staff members must each check you. When you meet or have a video call, open this page and show your ID card.',
-  ),
+  how: bilingual('见面或通话时，打开这一页。', 'Open this page when you meet staff or are on a call with them.'),
   hasSlip: bilingual('我能拿到通知单', 'I can get my slip after all'),
   toPhoto: bilingual('改成拍照登记', 'Register with a photo instead'),
 };
 const describeCount = (count: number): Bilingual =>
   bilingual(
-    `已有 ${count} 位核对，还差 ${APPROVALS_WITHOUT_SLIP - count} 位`,
-    `${count} of ${APPROVALS_WITHOUT_SLIP} checks done`,
+    `没有通知单，要 ${APPROVALS_WITHOUT_SLIP} 位工作人员各核对一次。已有 ${count} 位，还差 ${APPROVALS_WITHOUT_SLIP - count} 位。`,
+    `Without a slip, ${APPROVALS_WITHOUT_SLIP} staff members must each check you. So far, you have ${count} of ${APPROVALS_WITHOUT_SLIP}.`,
   );
 
 const request = shallowRef<Schema<'CheckRequest'>>();
@@ -59,10 +52,13 @@ const hindrance = computed(() => checks.value.map(findHindrance).find(Boolean));
     <FocusedHeading :key="enrolment.way">{{ t(TEXTS.heading) }}</FocusedHeading>
     <OwnerLine :registration="registration" />
     <p v-if="hindrance" class="panel warn small">{{ t(hindrance) }}</p>
-    <p class="small">{{ t(hasNoSlip ? TEXTS.howWithoutSlip : TEXTS.how) }}</p>
-    <p v-if="hasNoSlip" class="panel good centre" role="status">
+    <p class="small">{{ t(TEXTS.how) }}</p>
+    <p v-if="hasNoSlip" class="panel good small" role="status">
       <b>{{ t(describeCount(enrolment.live_approvals)) }}</b>
     </p>
+    <div v-else-if="offer.gives_links" class="register-others">
+      <GoRow :icon="FileQuestion" :label="SHARED_TEXTS.noSlip" @click="$emit('way', 'no_slip')" />
+    </div>
     <p v-if="problem" class="panel warn small" role="alert">{{ problem.message }}</p>
     <ProofPart v-if="offer.needs_proof" :registry="registry" :registration="registration" />
     <LiveCode :offer="offer" :serial="request?.serial ?? ''" :barred="checks.map(({ witness }) => witness)">
@@ -74,20 +70,12 @@ const hindrance = computed(() => checks.value.map(findHindrance).find(Boolean));
           :label="TEXTS.hasSlip"
           @click="$emit('way', enrolment.has_photo && offer.takes_photos ? 'photo' : 'live')"
         />
-        <template v-else>
-          <GoRow
-            v-if="offer.gives_links"
-            :icon="FileQuestion"
-            :label="SHARED_TEXTS.noSlip"
-            @click="$emit('way', 'no_slip')"
-          />
-          <GoRow
-            v-if="offer.takes_photos && enrolment.own?.code"
-            :icon="Camera"
-            :label="TEXTS.toPhoto"
-            @click="$emit('retake')"
-          />
-        </template>
+        <GoRow
+          v-else-if="offer.takes_photos && enrolment.own?.code"
+          :icon="Camera"
+          :label="TEXTS.toPhoto"
+          @click="$emit('retake')"
+        />
       </div>
       <slot />
     </LiveCode>

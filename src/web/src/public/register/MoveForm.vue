@@ -37,7 +37,8 @@ const TEXTS = {
   status: bilingual('这份登记不在这部手机上', 'This registration is not on this phone'),
   code: bilingual('登记时抄的 6 位数字', 'The six digits that you copied'),
   incomplete: bilingual('请填 6 位数字', 'Enter all six digits'),
-  effect: bilingual('换过来以后，原来的手机就不能投票了。', 'Your old phone can then no longer vote.'),
+  afterMove: bilingual('换过来以后，', 'After the move,'),
+  effect: bilingual('原来的手机就不能投票了。', 'your old phone can no longer vote.'),
   needsSlip: bilingual(
     '没有通知单的，换过来还要两位工作人员再核对一次。',
     'Without a slip, two staff members must then check you again.',
@@ -101,7 +102,10 @@ useHead(() => ({ title: canMove ? TEXTS.title : SHARED_TEXTS.title, back: () => 
       <FormProblem :problem="wrongCode ? undefined : problem" />
       <p class="note">
         <AppIcon :icon="Smartphone" />
-        <span>{{ t(TEXTS.effect) }} {{ enrolment.way === 'no_slip' ? t(TEXTS.needsSlip) : '' }}</span>
+        <span>
+          {{ t(TEXTS.afterMove) }}<br />{{ t(TEXTS.effect) }}
+          {{ enrolment.way === 'no_slip' ? t(TEXTS.needsSlip) : '' }}
+        </span>
       </p>
       <p class="centre"><button type="button" class="quiet" @click="emit('restart')">{{ t(TEXTS.lost) }}</button></p>
       <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.move) }}</button></div>

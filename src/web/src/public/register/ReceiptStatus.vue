@@ -31,6 +31,10 @@ const TEXTS = {
   useBrowser: bilingual('请还用这个浏览器扫，不要用微信。', 'Use this browser again, not WeChat.'),
   keepNote: bilingual('手写的纸条请留好。', 'Keep your handwritten note.'),
   whyKeep: bilingual('换手机时要用，别给人看。', 'You need it to change phones. Do not show it to anyone.'),
+  notUsed: bilingual(
+    '这次投票不能凭这份登记用手机投。怎样投票，请看会议公告。',
+    'This registration does not let you vote by phone in the current poll. See the meeting notice for how to vote.',
+  ),
   toBallot: bilingual('继续投票', 'Continue voting'),
   reviewInTour: bilingual('换成核对人，去核对', 'Review it as a staff member'),
   continueTour: bilingual('继续试用', 'Continue the tour'),
@@ -53,9 +57,10 @@ const approval = computed(() => {
   return isApproved.value && newest ? describeApproval([...witnesses], short(day(newest.checked_at))) : undefined;
 });
 
-/** Why an approved owner cannot vote yet. */
+/** Why an approval does not let the owner vote in the current poll. */
 const hindrance = computed((): Bilingual | undefined => {
   const { left_out: isLeftOut, second_review: review } = registration.claim;
+  if (poll && !offer.opens_ballot) return TEXTS.notUsed;
   if (!isApproved.value) return undefined;
   if (checks.value.every(findHindrance)) return findHindrance(checks.value[0]);
   if (isLeftOut) return LEFT_OUT;

@@ -54,9 +54,8 @@ const TEXTS = {
     'This browser cannot remember your registration. Allow cookies, or use another browser',
   ),
   copy: bilingual('请在纸上抄下，再签名', 'Copy this onto paper, and sign it'),
-  meaning: bilingual('', 'The Chinese words mean “owner vote”. '),
   cover: [
-    bilingual('用纸条', 'Use the note to '),
+    bilingual('用纸条', 'The Chinese words mean “owner vote”. Use the note to '),
     bilingual('压住身份证的头像', 'cover the portrait on your ID card'),
     bilingual('，一起拍：', ', and photograph both:'),
   ],
@@ -224,7 +223,7 @@ const HEADINGS = { sender: STEP_TEXTS.whichFlat, note: TEXTS.copy, photo: TEXTS.
         <strong>{{ groupCode(code) }}</strong>
       </p>
       <p class="small">
-        {{ t(TEXTS.meaning) }}{{ t(TEXTS.cover[0]) }}<b>{{ t(TEXTS.cover[1]) }}</b>{{ t(TEXTS.cover[2]) }}
+        {{ t(TEXTS.cover[0]) }}<b>{{ t(TEXTS.cover[1]) }}</b>{{ t(TEXTS.cover[2]) }}
       </p>
       <p v-if="photos.complaint" class="panel bad" role="alert">{{ t(photos.complaint) }}</p>
       <NoteExample :name="registration.name" :code="code" />

@@ -6,6 +6,7 @@ import { clearIdentity } from '../../base/identity/identity.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import FocusedHeading from '../parts/FocusedHeading.vue';
 import type { Kept } from '../parts/kept.ts';
+import { linkTo, place } from '../place.ts';
 import HeldList from './HeldList.vue';
 import MoveHelp from './MoveHelp.vue';
 import '../steps/steps.css';
@@ -13,7 +14,7 @@ import './register.css';
 import RegisterForm from './RegisterForm.vue';
 import RegisterIntro from './RegisterIntro.vue';
 import RegistrationStatus from './RegistrationStatus.vue';
-import { findHeld, MAX_HELD, type Registry } from './registry.ts';
+import { enrolsPhones, findHeld, MAX_HELD, type Registry } from './registry.ts';
 import { clearForm, VIEW_DRAFT, type View } from './view.ts';
 import { TEXTS } from './words.ts';
 
@@ -37,6 +38,7 @@ function go(name: View['name'], number = '', photo?: Blob): void {
 }
 
 function start(): void {
+  if (!enrolsPhones(registry)) return location.assign(linkTo(place.value.part, 'correct'));
   go(registry.held.length < MAX_HELD ? 'form' : 'full');
 }
 
@@ -60,7 +62,7 @@ function isFormUnfinished(): boolean {
   return current.value?.enrolment.own?.code !== undefined && registry.offer.takes_photos;
 }
 
-if (view.name === 'start') start();
+if (view.name === 'start' && enrolsPhones(registry)) start();
 else if (!['form', 'retake'].includes(view.name) || !isFormUnfinished()) show(view.number);
 
 function leaveForm(): void {

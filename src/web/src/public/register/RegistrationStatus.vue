@@ -67,7 +67,8 @@ const openHome = (): Promise<void> =>
 const restart = (): Promise<void> =>
   send(async () => {
     saveIdentity(registry.community, { unit: toAddress(registration.claim.unit), name: registration.name });
-    await leave(registry, registration);
+    // A returned registration would otherwise stay on the reviewers' list, with its photo.
+    await (registration.enrolment.stage === 'rejected' ? withdraw : leave)(registry, registration);
     afterLeaving('start');
   });
 

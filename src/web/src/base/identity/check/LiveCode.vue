@@ -19,11 +19,11 @@ defineProps<{
 
 <template>
   <div v-if="serial" class="live-code">
-    <QrCode :text="serial" :label="t(TEXTS.code)" />
     <p>
       <span class="small soft">{{ t(TEXTS.serial) }}</span>
       <b class="check-serial">{{ groupSerial(serial) }}</b>
     </p>
+    <QrCode :text="serial" :label="t(TEXTS.code)" />
   </div>
   <dl class="panel small check-facts">
     <dt>{{ t(TEXTS.who) }}</dt>

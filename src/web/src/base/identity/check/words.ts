@@ -27,7 +27,7 @@ export const TEXTS = {
 
   showCode: bilingual('请工作人员扫这个码', 'Let staff scan this code'),
   code: bilingual('给工作人员扫的二维码', 'QR code for staff to scan'),
-  serial: bilingual('请工作人员扫码，或者念出数字', 'Let staff scan it, or read out the digits'),
+  serial: bilingual('念出数字，或者请工作人员扫码', 'Read this out, or let staff scan the code'),
   tenMinutes: bilingual(
     '10 分钟有效，见面时再打开就行',
     'The code is valid for 10 minutes, so open it when you meet staff',
