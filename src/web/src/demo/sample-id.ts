@@ -1,5 +1,6 @@
 /** Draws the photo for a registration in the demo and the tour, where nobody should send a real ID card. */
 import { bilingual, t } from '../i18n/index.ts';
+import { NOTE_WORDS } from '../public/register/words.ts';
 
 const WIDTH = 328;
 const HEIGHT = 200;
@@ -43,8 +44,7 @@ function drawNote(pen: CanvasRenderingContext2D, name: string, code: string): vo
   pen.fillStyle = '#1d3c8f';
   pen.textAlign = 'center';
   pen.font = 'italic 26px KaiTi, STKaiti, serif';
-  // The note has these words in any language.
-  pen.fillText('业主投票', 75, 35);
+  pen.fillText(NOTE_WORDS, 75, 35);
   pen.fillText(`${code.slice(0, 3)} ${code.slice(3)}`, 75, 71);
   pen.fillText(name, 75, 106, 130);
 }
