@@ -43,7 +43,8 @@ struct DeliveredLinks {
 }
 
 /// The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
-/// has two approvals. A registration that is later withdrawn or retaken drops out.
+/// has two approvals. A registration that is later withdrawn or retaken drops out, and hers is
+/// waiting again if it moves to another phone.
 #[derive(Serialize, ToSchema)]
 struct RegistrationCounts {
     approved: i64,

@@ -1892,6 +1892,7 @@ diesel::allow_tables_to_appear_in_same_query!(poll_steps, polls);
 diesel::allow_tables_to_appear_in_same_query!(poll_origins, polls);
 diesel::allow_tables_to_appear_in_same_query!(slip_origins, polls);
 diesel::allow_tables_to_appear_in_same_query!(identity_checks, erasure_holds);
+diesel::allow_tables_to_appear_in_same_query!(identity_checks, enrolments);
 diesel::allow_tables_to_appear_in_same_query!(slip_deliveries, slip_deliveries_taken_back);
 diesel::allow_tables_to_appear_in_same_query!(cast_sessions, mandates);
 diesel::allow_tables_to_appear_in_same_query!(cast_sessions, slips);

@@ -2,13 +2,14 @@
 
 use std::collections::{HashMap, HashSet};
 
+use diesel::dsl::{exists, not};
 use yepiao_election::channels::approval::Link;
 
 use crate::base::prelude::*;
-use crate::base::schema::{enrolments, opened_ballots};
-use crate::ids::{AccountId, ClaimId, CommunityId, PollId, SlipId};
+use crate::base::schema::{enrolments, identity_checks, opened_ballots};
+use crate::ids::{ClaimId, CommunityId, PollId, SlipId};
 use crate::owners::claim::ClaimStatus;
-use crate::owners::identity_check;
+use crate::owners::identity_check::{self, CheckRow};
 use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
 
 column_enum! {
@@ -73,24 +74,30 @@ pub fn count_waiting(conn: &mut Connection, community: &CommunityId, at: Timesta
     Ok(rows.count().get_result(conn)?)
 }
 
-/// An owner without a slip who has fewer than two live approvals.
-pub struct AbsentOwner {
-    /// Whether [`count_waiting`] counts her too.
-    pub is_in_review: bool,
+/// A registration that lacks an approval, although it is confirmed or needs no review.
+pub struct Unfinished {
     pub created_at: Timestamp,
     pub is_confirmed: bool,
+    /// Whether the next step is up to staff, and [`count_waiting`] does not count it.
+    pub is_waiting: bool,
 }
 
-/// Lists the owners who registered in a period, and were still waiting for a call at its end.
-pub fn list_absent_owners(
+/// Lists the registrations that began in a period and were unfinished at its end: those without a slip
+/// that lacked two live approvals, and those that had only put the owner on the roll.
+pub fn list_unfinished(
     conn: &mut Connection,
     community: &CommunityId,
     from: Timestamp,
     until: Timestamp,
-) -> Result<Vec<AbsentOwner>> {
+) -> Result<Vec<Unfinished>> {
+    let checks = identity_checks::table
+        .filter(identity_checks::claim_id.eq(enrolments::id.nullable()))
+        .filter(identity_checks::checked_at.le(until));
+    let is_only_listed = enrolments::decided_at.le(until).and(not(exists(checks)));
     let rows = enrolments::table
         .filter(enrolments::community_id.eq(community))
-        .filter(enrolments::way.eq(Way::NoSlip))
+        .filter(enrolments::way.is_not_null())
+        .filter(enrolments::way.eq(Way::NoSlip).or(is_only_listed))
         .filter(enrolments::state.eq_any([ClaimStatus::Open, ClaimStatus::Confirmed]))
         .filter(enrolments::created_at.gt(from))
         .filter(enrolments::created_at.le(until));
@@ -98,25 +105,31 @@ pub fn list_absent_owners(
     let rows: Vec<(Enrolment, Timestamp, Option<Timestamp>)> = rows.select(columns).load(conn)?;
 
     let ids: Vec<&ClaimId> = rows.iter().map(|(row, ..)| &row.id).collect();
-    let mut approvers: HashMap<ClaimId, HashSet<AccountId>> = HashMap::new();
+    let mut by_claim: HashMap<Option<ClaimId>, Vec<CheckRow>> = HashMap::new();
     for check in identity_check::list_by_claims(conn, &ids)? {
-        if let Some(claim) = check.claim_id
-            && check.method.is_live()
-            && check.moves == 0
-            && check.checked_at <= until
-        {
-            approvers.entry(claim).or_default().insert(check.witness_id);
+        if check.checked_at <= until {
+            by_claim.entry(check.claim_id.clone()).or_default().push(check);
         }
     }
 
-    let waiting =
-        rows.into_iter().filter(|(row, ..)| approvers.get(&row.id).map_or(0, HashSet::len) < 2);
-    let to_owner = |(row, created_at, decided_at): (Enrolment, _, Option<Timestamp>)| {
+    let to_unfinished = |(row, created_at, decided_at): (Enrolment, _, Option<Timestamp>)| {
+        let checks = by_claim.remove(&Some(row.id)).unwrap_or_default();
+        let valid = checks.iter().filter(|check| check.ended_at.is_none_or(|at| at > until));
+        let live = valid.clone().filter(|check| check.can_replace_slip());
+        if live.map(|check| &check.witness_id).collect::<HashSet<_>>().len() >= 2 {
+            return None;
+        }
+
         let is_confirmed = decided_at.is_some_and(|at| at <= until);
-        let is_in_review = !is_confirmed && row.sent_at.is_some_and(|at| at <= until);
-        AbsentOwner { is_in_review, created_at, is_confirmed }
+        let is_sent = row.sent_at.is_some_and(|at| at <= until);
+        let is_waiting = match (is_confirmed, checks.is_empty()) {
+            (false, _) => !is_sent,
+            (true, true) => is_sent && row.way != Some(Way::Live),
+            (true, false) => valid.count() > 0,
+        };
+        Some(Unfinished { created_at, is_confirmed, is_waiting })
     };
-    Ok(waiting.map(to_owner).collect())
+    Ok(rows.into_iter().filter_map(to_unfinished).collect())
 }
 
 /// Counts the registrations that reached this state in a period, and are still in it.

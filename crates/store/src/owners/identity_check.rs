@@ -39,6 +39,14 @@ pub struct CheckRow {
     pub moves: i64,
 }
 
+impl CheckRow {
+    /// An approval from before a move does not count. Reviewers know the handwritten code, so one of
+    /// them could move a registration whose receipt was posted in a group chat.
+    pub const fn can_replace_slip(&self) -> bool {
+        self.method.is_live() && self.moves == 0
+    }
+}
+
 pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {
     diesel::insert_into(identity_checks::table).values(row).execute(conn)?;
     Ok(())

@@ -5,8 +5,9 @@ use yepiao::election::channels::approval::{Approvals, Link, Method};
 use yepiao::election::record::{AuditedRecord, files};
 use yepiao::election::rules::Identification;
 
-use super::draft::{Draft, audit_editions, read_payload, sign_again, version_3, zip_editions};
-use super::honest::verify;
+use super::draft::{
+    Draft, audit_editions, read_payload, sign_again, verify, version_3, zip_editions,
+};
 use crate::bundles::scenario::{Bundle, Scenario, failed_checks};
 use crate::bundles::workspace::{Workspace, strip_whitespace};
 use crate::bundles::world::{Setup, World, key};

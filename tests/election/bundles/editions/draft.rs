@@ -21,14 +21,14 @@ use yepiao::election::package::{Agenda, Secrecy};
 use yepiao::election::paper::Sheet;
 use yepiao::election::record::container::{PackError, Writer};
 use yepiao::election::record::{
-    AuditedRecord, EDITION_READMES, Publisher, Record, RecordFormat, audit, files,
+    AuditedRecord, EDITION_READMES, Edition, Publisher, Record, RecordFormat, audit, files,
     write_public_record,
 };
 use yepiao::election::tally::ElectionResult;
-use yepiao_election::disclosure::{Disclosure, Facts};
+use yepiao_election::disclosure::{Disclosure, Facts, Level};
 use yepiao_election::ruling::{self, Basis, Remedy, Ruling};
 
-use crate::bundles::scenario::{Bundle, Scenario};
+use crate::bundles::scenario::{Bundle, Scenario, failed_checks};
 use crate::bundles::world::{END, Setup, World, key};
 use crate::disclosure_samples::ruling;
 use crate::keep::keep;
@@ -273,4 +273,29 @@ pub(super) fn audit_vector(name: &str, zip: &[u8]) -> AuditedRecord {
 pub(super) fn audit_editions(case: &str, bundle: &Bundle) -> [AuditedRecord; 2] {
     let [full, public] = zip_editions(bundle);
     [audit_vector(&format!("{case}-full"), &full), audit_vector(&format!("{case}-public"), &public)]
+}
+
+/// Checks that both editions are valid and agree, and returns the audit of the full one.
+pub(super) fn verify(case: &str, draft: &Draft<'_>) -> AuditedRecord {
+    let [full, public] = audit_editions(case, &draft.publish());
+    for audited in [&full, &public] {
+        let edition = audited.report.edition;
+        assert_eq!(
+            failed_checks(audited),
+            [""; 0],
+            "{case}, {edition:?}: {:?}",
+            audited.report.checks
+        );
+    }
+
+    assert_eq!([full.report.edition, public.report.edition], [Edition::Full, Edition::Public]);
+    assert_eq!(full.public, public.public);
+    assert_eq!(full.public_disclosure(&[]), public.disclosure(&[]));
+    assert_eq!(list_levels(&full), list_levels(&public));
+    assert!(public.decision.is_none() && public.decryption.is_none());
+    full
+}
+
+fn list_levels(audited: &AuditedRecord) -> Vec<Level> {
+    audited.disclosure(&[]).iter().flat_map(|one| &one.lines).map(|line| line.level).collect()
 }

@@ -5,7 +5,7 @@ use yepiao::election::certificate::{Candidate, DecisionItem, ItemStanding, Verdi
 use yepiao::election::channels::line::Channel;
 use yepiao::election::log::leaf::{Entry, State};
 use yepiao::election::package::{Agenda, Secrecy};
-use yepiao::election::record::{AuditedRecord, Edition, RecordStage, files};
+use yepiao::election::record::{AuditedRecord, RecordStage, files};
 use yepiao::election::rules::Identification;
 use yepiao::election::strike::{Strike, StrikeCause};
 use yepiao::election::weight::Weight;
@@ -13,40 +13,15 @@ use yepiao_election::disclosure::{Doubt, EarlyEnd, Facts, Level, PlaceWarning};
 use yepiao_election::ruling::Remedy;
 
 use super::draft::{
-    Draft, audit_editions, landslide, paper_only, proposal, short_of_area, sign_sheet, version_3,
+    Draft, landslide, paper_only, proposal, short_of_area, sign_sheet, verify, version_3,
     zip_editions,
 };
 use crate::bundles::agendas::{CANDIDATES, ELECTION_CHOICES, election, roof};
 use crate::bundles::entries::insert;
-use crate::bundles::scenario::{Scenario, Until, failed_checks};
+use crate::bundles::scenario::{Scenario, Until};
 use crate::bundles::workspace::compare_with_vector;
 use crate::bundles::world::{AREAS, END, Setup, World};
 use crate::disclosure_samples::{order, short_notice};
-
-/// Checks that both editions are valid and agree, and returns the audit of the full one.
-pub(super) fn verify(case: &str, draft: &Draft<'_>) -> AuditedRecord {
-    let [full, public] = audit_editions(case, &draft.publish());
-    for audited in [&full, &public] {
-        let edition = audited.report.edition;
-        assert_eq!(
-            failed_checks(audited),
-            [""; 0],
-            "{case}, {edition:?}: {:?}",
-            audited.report.checks
-        );
-    }
-
-    assert_eq!([full.report.edition, public.report.edition], [Edition::Full, Edition::Public]);
-    assert_eq!(full.public, public.public);
-    assert_eq!(full.public_disclosure(&[]), public.disclosure(&[]));
-    assert_eq!(list_levels(&full), list_levels(&public));
-    assert!(public.decision.is_none() && public.decryption.is_none());
-    full
-}
-
-fn list_levels(audited: &AuditedRecord) -> Vec<Level> {
-    audited.disclosure(&[]).iter().flat_map(|one| &one.lines).map(|line| line.level).collect()
-}
 
 fn list_outcomes(full: &AuditedRecord) -> Vec<(Verdict, AreaCheck)> {
     let items = &full.decision.as_ref().unwrap().items;

@@ -144,6 +144,42 @@ fn the_public_counts_say_how_many_were_left_waiting_or_rejected(server: &Server)
     assert_eq!(server.get(&path).ok(200), at_the_end);
 }
 
+fn the_public_counts_follow_revoked_approvals(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let Announced { chair, community, .. } = &vote.open.poll;
+    let revoke = format!("/api/v1/communities/{community}/identity-checks/revoke");
+    let absent = vote.enrol_without_slip(&owner(0));
+
+    for (index, waiting) in [(0, 1), (1, 0)] {
+        let check = absent.read()["enrolment"]["own"]["checks"][index]["id"].take();
+        chair.post(&revoke, &json!({ "check": check })).ok(200);
+        let counts = server.get(&vote.open.path("registrations")).ok(200);
+        assert_eq!(counts, json!({ "approved": 0, "waiting": waiting, "rejected": 0 }));
+    }
+}
+
+fn an_owner_who_was_only_put_on_the_roll_counts_as_waiting(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let registration = vote.register_with_photo(&owner(2));
+    let unit = json!({ "use": "residential", "area_centi_m2": 8000, "area_basis": "register" });
+    let change = json!({ "becomes": "new_unit", "unit": unit });
+    registration.decide(&vote.open.poll.chair, "confirm", &change).ok(200);
+
+    let counts = server.get(&vote.open.path("registrations")).ok(200);
+    assert_eq!(counts, json!({ "approved": 0, "waiting": 1, "rejected": 0 }));
+}
+
+fn a_rejected_registration_that_has_opened_a_ballot_offers_no_retake(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let registration = vote.enrol(&owner(0));
+    vote.scan(0, &registration).ok(200);
+    let undo = json!({ "reason": "unreadable", "undo": true });
+    registration.decide(&vote.supervisor, "reject", &undo).ok(200);
+
+    assert_eq!(registration.read()["enrolment"]["own"].get("code"), None);
+    assert_eq!(vote.read_queue(&vote.supervisor)["rejected"]["count"], 0);
+}
+
 fn the_event_feed_reports_what_needs_review_and_each_decision(server: &Server) {
     let (community, chair) = create_community(server);
     chair.import_version(&community, &write_roll(2));
@@ -179,5 +215,8 @@ stories!(
     a_chair_reviews_photos_only_until_she_has_a_colleague,
     a_photo_is_shown_only_to_those_who_need_it_and_each_view_is_logged,
     the_public_counts_say_how_many_were_left_waiting_or_rejected,
+    the_public_counts_follow_revoked_approvals,
+    an_owner_who_was_only_put_on_the_roll_counts_as_waiting,
+    a_rejected_registration_that_has_opened_a_ballot_offers_no_retake,
     the_event_feed_reports_what_needs_review_and_each_decision,
 );

@@ -69,7 +69,27 @@ fn a_chair_and_a_supervisor_can_enrol_an_owner_whom_the_roll_lacks(server: &Serv
     assert_eq!(registration.read_stage(), "enrolled");
 }
 
+fn a_registration_that_only_reached_the_roll_ends_if_rejected_or_withdrawn(server: &Server) {
+    let Community { operator, chair, id, .. } = Community::new(server);
+    let supervisor = operator.add_staff(&id, "supervisor");
+    let [rejected, withdrawn] = [0, 1].map(|position| register(server, &id, position));
+    let live = Registration::new(server, &id, &owner(2), "live");
+    for registration in [&rejected, &withdrawn, &live] {
+        registration.decide(&chair, "confirm", &add_flat()).ok(200);
+    }
+    assert_eq!(live.read_stage(), "needs_live_check");
+
+    rejected.reject(&supervisor).ok(200);
+    withdrawn.withdraw().ok(204);
+    live.withdraw().ok(204);
+    assert_eq!([rejected, withdrawn, live].map(|one| one.read_stage()), ["ended"; 3]);
+
+    let queue = supervisor.get(&format!("/api/v1/communities/{id}/claim-queue")).ok(200);
+    assert_eq!([&queue["in_review"]["count"], &queue["live_checks"]["count"]], [0, 0]);
+}
+
 stories!(
+    a_registration_that_only_reached_the_roll_ends_if_rejected_or_withdrawn,
     a_community_without_a_spreadsheet_reaches_a_verified_result_by_phone,
     a_chair_and_a_supervisor_can_enrol_an_owner_whom_the_roll_lacks,
 );

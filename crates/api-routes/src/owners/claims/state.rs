@@ -109,7 +109,7 @@ struct OwnEnrolment {
     #[schema(value_type = String)]
     name: Zeroizing<String>,
     /// The six digits for the handwritten note. They can move the registration, so they are missing
-    /// once it is confirmed.
+    /// once it takes no more photos.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     code: Option<Zeroizing<String>>,
@@ -143,9 +143,10 @@ impl EnrolmentState {
 
         if proof == Proof::Key {
             let code = person.and_then(|person| person.code.clone());
+            let can_change = claim.state == ClaimStatus::Open || claims::can_reopen(ctx, claim)?;
             state.own = Some(OwnEnrolment {
                 name: person.map(|person| person.name.clone()).unwrap_or_default(),
-                code: code.filter(|_| claim.state != ClaimStatus::Confirmed),
+                code: code.filter(|_| can_change),
                 opens_home: own::find_check_for_home(ctx, &standing)?.is_ok(),
                 checks: standing.checks.into_iter().map(AdvanceCheck::from).collect(),
             });

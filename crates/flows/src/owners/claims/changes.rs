@@ -44,7 +44,7 @@ fn check_pending_bytes(ctx: &mut Context<'_>, claim: &Claim, new_bytes: usize) -
 
 /// Whether this is a rejected registration, which its owner can complete and staff can approve. One
 /// that has opened a ballot is evidence, and stays as it is.
-pub(crate) fn can_reopen(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
+pub fn can_reopen(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
     Ok(claim.state == ClaimStatus::Rejected
         && PersonalData::unseal(ctx, claim)?.is_some()
         && enrolment::get(ctx.conn, &claim.id)?.way.is_some()
@@ -145,6 +145,7 @@ pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
     }
 
     if has_opened_ballot || has_changed_roll(ctx, claim)? {
+        enrolment::set_sent_at(ctx.conn, &claim.id, None)?;
         let action = audit::Action::ClaimWithdrawn;
         return audit::record(ctx, &claim.community_id, None, action, &claim.id, &[]);
     }

@@ -22,8 +22,8 @@ mod undo;
 
 pub use approval::Approval;
 pub(crate) use approval::find_approval_at;
-pub use changes::{add_document, check_accepts_document, remove_document, withdraw};
-pub(crate) use changes::{can_reopen, change_way, discard_abandoned, has_changed_roll, reopen};
+pub use changes::{add_document, can_reopen, check_accepts_document, remove_document, withdraw};
+pub(crate) use changes::{change_way, discard_abandoned, has_changed_roll, reopen};
 pub use confirm::{DocumentData, RollChange};
 pub(crate) use confirm::{confirm, confirm_listed};
 pub(crate) use late::{LateClaim, raise_objection};
@@ -187,8 +187,7 @@ pub fn submit(
     let phone = validate_phone(&input);
     fields::accept_all!(unit, note, name, phone);
 
-    let UnitAddress { building, stair, room } =
-        rolls::normalize_address(ctx, community, &unit)?;
+    let UnitAddress { building, stair, room } = rolls::normalize_address(ctx, community, &unit)?;
     let is_phone_proven =
         input.phone_pass.is_some_and(|secret| own::proves_phone(ctx, community, &secret, &phone));
     // An empty number gets a key too, which no code can match. Rows without a key are all decrypted

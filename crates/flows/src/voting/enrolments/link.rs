@@ -39,19 +39,13 @@ pub(crate) struct Pair {
     pub(crate) methods: [Method; 2],
 }
 
-/// An approval from before a move does not count. Reviewers know the handwritten code, so one of
-/// them could move a registration whose receipt was posted in a group chat.
-pub(super) const fn can_replace_slip(check: &Check) -> bool {
-    check.row.method.is_live() && check.row.moves == 0
-}
-
 pub(crate) fn find_pair(
     ctx: &mut Context<'_>,
     poll: &Poll,
     usable: &[Check],
 ) -> Result<Option<Pair>> {
     let mut approvers: Vec<(Person, Method)> = Vec::new();
-    for check in usable.iter().rev().filter(|check| can_replace_slip(check)) {
+    for check in usable.iter().rev().filter(|check| check.row.can_replace_slip()) {
         let second = independence::identify_witness(ctx, poll, &check.row)?;
         for (first, method) in &approvers {
             let people = TwoPeople::new(first.clone(), second.clone(), Refusal::SameHand);
@@ -139,7 +133,7 @@ fn deliver_one(
     let mut usable = Vec::new();
     let mut refusal = Refusal::SecondApprovalNeeded;
     for check in identity_checks::list_by_claims(ctx, community, &[claim])? {
-        if check.is_valid() && can_replace_slip(&check) {
+        if check.is_valid() && check.row.can_replace_slip() {
             match ballot_access::find_hindrance(ctx, poll, &household, &check)? {
                 Some(hindrance) => refusal = hindrance,
                 None => usable.push(check),

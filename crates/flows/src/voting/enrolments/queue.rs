@@ -67,6 +67,8 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
                 let valid = standing.checks.iter().filter(|check| check.is_valid());
                 enrolled_flats.extend(valid.map(|check| check.owner.unit.clone()));
             }
+            Stage::Rejected
+                if !standing.checks.is_empty() && !claims::can_reopen(ctx, &standing.claim)? => {}
             Stage::InReview | Stage::NeedsLiveCheck | Stage::Rejected => waiting.push(standing),
             Stage::NeedsPhoto | Stage::Ended => {}
         }
@@ -185,15 +187,15 @@ pub fn count_for_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<PublicCounts
     let community = &poll.row.community_id;
     let until = poll.ends_at().map_or(ctx.now, |end| end.min(ctx.now));
     let from = until - VALID_FOR;
-    let absent = enrolment::list_absent_owners(ctx.conn, community, from, until)?;
-    let half_approved = i64::try_from(absent.iter().filter(|owner| owner.is_confirmed).count())?;
-    let uncalled = i64::try_from(absent.iter().filter(|owner| !owner.is_in_review).count())?;
+    let unfinished = enrolment::list_unfinished(ctx.conn, community, from, until)?;
+    let half_approved = i64::try_from(unfinished.iter().filter(|one| one.is_confirmed).count())?;
+    let waiting = i64::try_from(unfinished.iter().filter(|one| one.is_waiting).count())?;
 
     let confirmed =
         enrolment::count_decided(ctx.conn, community, ClaimStatus::Confirmed, from, until)?;
     Ok(PublicCounts {
         approved: confirmed.saturating_sub(half_approved),
-        waiting: enrolment::count_waiting(ctx.conn, community, until)?.saturating_add(uncalled),
+        waiting: enrolment::count_waiting(ctx.conn, community, until)?.saturating_add(waiting),
         rejected: enrolment::count_decided(
             ctx.conn,
             community,
@@ -205,16 +207,16 @@ pub fn count_for_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<PublicCounts
 }
 
 /// Counts the claims that wait for staff, and returns since when the oldest has waited. This is
-/// cheap, because it leaves out the registrations that have returned to the queue.
+/// cheap, because it leaves out the registrations whose approver has been barred since.
 pub(crate) fn count_backlog(
     ctx: &mut Context<'_>,
     community: &CommunityId,
 ) -> Result<task::Backlog> {
     let (in_review, oldest) = task::claim_backlog(ctx.conn, community)?;
-    let mut absent =
-        enrolment::list_absent_owners(ctx.conn, community, ctx.now - VALID_FOR, ctx.now)?;
-    absent.retain(|owner| !owner.is_in_review);
+    let mut waiting =
+        enrolment::list_unfinished(ctx.conn, community, ctx.now - VALID_FOR, ctx.now)?;
+    waiting.retain(|one| one.is_waiting);
 
-    let times = absent.iter().map(|owner| owner.created_at).chain(oldest);
-    Ok((in_review.saturating_add(i64::try_from(absent.len())?), times.min()))
+    let times = waiting.iter().map(|one| one.created_at).chain(oldest);
+    Ok((in_review.saturating_add(i64::try_from(waiting.len())?), times.min()))
 }

@@ -7,7 +7,7 @@ use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
-use yepiao_store::owners::enrolment::{self, Way};
+use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 use yepiao_store::voting::voter;
 use zeroize::Zeroizing;
 
@@ -23,7 +23,6 @@ use crate::owners::pass::Owner;
 use crate::owners::rolls;
 use crate::voting::casting::{advance_check, ballot_access, independence};
 use crate::voting::check_offer;
-use crate::voting::enrolments::link;
 use crate::voting::enrolments::standing::{self, Stage, Standing};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result};
@@ -296,6 +295,11 @@ pub fn approve(
             let team = authorize_roll_change(ctx, access)?;
             claims::confirm(ctx, &team, id, version, base, change, answer)?;
             if !has_photo {
+                // Without this time, it would look like a registration that has been withdrawn.
+                let Enrolment { way, sent_at, .. } = standing.enrolment;
+                if matches!(way, Some(Way::Live | Way::NoSlip)) && sent_at.is_none() {
+                    enrolment::set_sent_at(ctx.conn, id, Some(ctx.now))?;
+                }
                 return claims::get(ctx, access, id);
             }
         }
@@ -375,7 +379,7 @@ pub(crate) fn approve_live(
         let caller = poll.identify(ctx, &access.caller().account)?;
         for check in &standing.checks {
             if check.is_valid()
-                && link::can_replace_slip(check)
+                && check.row.can_replace_slip()
                 && check.row.witness_id != *caller.account()
             {
                 let first = independence::identify_witness(ctx, poll, &check.row)?;

@@ -48,7 +48,7 @@ impl Standing {
 
     /// Counts the people whose approvals help to replace the slip.
     pub fn count_live_approvals(&self) -> usize {
-        let live = self.list_usable().filter(|check| super::link::can_replace_slip(check));
+        let live = self.list_usable().filter(|check| check.row.can_replace_slip());
         live.map(|check| &check.row.witness_id).collect::<BTreeSet<_>>().len()
     }
 
@@ -83,9 +83,16 @@ impl Standing {
             Some(Way::NoSlip) => self.count_live_approvals() >= 2,
             _ => self.list_usable().next().is_some(),
         };
+        let has_ended = if self.checks.is_empty() {
+            // It put the owner on the roll, and was then withdrawn or rejected.
+            self.claim.state == ClaimStatus::Confirmed && sent_at.is_none()
+        } else {
+            !self.checks.iter().any(Check::is_valid)
+        };
+
         if is_enrolled {
             Stage::Enrolled
-        } else if !self.checks.is_empty() && !self.checks.iter().any(Check::is_valid) {
+        } else if has_ended {
             Stage::Ended
         } else if way != Some(Way::NoSlip) && self.has_returned() {
             Stage::InReview
