@@ -361,10 +361,7 @@ export function describePoll(
     isFilePrivate: isPrivate,
     query: parameters ? `?poll=${encodeURIComponent(parameters.uuid)}` : '',
     expiry: isPrivate
-      ? bilingual(
-          '扫码得到的是公开档案，结果校验码相同。',
-          'The code opens the public record, which has the same result code.',
-        )
+      ? bilingual('公开档案的结果校验码相同。', 'The public record has the same result code.')
       : bilingual(
           '结果确定或表决取消 30 天后不再公开下载，请保存好文件。',
           'Keep the file: its public download ends 30 days after the poll is final or cancelled.',
