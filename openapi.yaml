@@ -51998,7 +51998,9 @@ components:
             object still has the digest of the list as it was first published.
         official_totals:
           $ref: "#/components/schemas/OfficialTotals"
-          description: What the whole community's roll had to match. Present if it began with registrations.
+          description: |-
+            What the whole community's roll had to match. Present if it began with registrations, unless
+            the figures were replaced by ones that this poll's roll does not match.
         parking_counts:
           type: boolean
           description: |-

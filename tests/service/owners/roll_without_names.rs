@@ -1,5 +1,6 @@
 //! Communities that start with a list of flats, or with no roll at all.
 
+use crate::builders::notices::begun;
 use crate::builders::polls::step;
 use crate::builders::rolls::{number, set_owners};
 use crate::builders::{agenda, claims, later, verify_record};
@@ -307,6 +308,30 @@ fn recorded_votes_and_petitions_do_not_use_an_incomplete_roll(server: &Server) {
     assert_eq!(read_public("")["owners"], 4);
 }
 
+fn a_poll_shows_only_totals_that_its_roll_has_matched(server: &Server) {
+    let community = start_with_registrations(server);
+    enter_totals(&community, 3, 24_000).ok(200);
+    let poll = draft_poll(&community, &json!([]));
+    let id = publish_newest(&community, &poll).ok(200)["id"].take();
+
+    let public_roll = format!("/api/v1/public/polls/{}/roll", id.as_str().unwrap());
+    let read_totals = || server.get(&public_roll).ok(200)["official_totals"].take();
+    let notice_has_totals = || {
+        let (_, draft) = begun(&community.chair, &poll, &json!({ "kind": "roll" }));
+        draft["parts"].to_string().contains(SOURCE)
+    };
+    assert_eq!(read_totals()["units"], 3);
+    assert!(notice_has_totals());
+
+    enter_totals(&community, 4, 32_000).ok(200);
+    import(&community, FLATS, &json!({})).ok(201);
+    assert_eq!(read_totals(), Value::Null);
+    assert!(!notice_has_totals());
+
+    publish_newest(&community, &poll).ok(200);
+    assert_eq!(read_totals()["units"], 4);
+}
+
 stories!(
     a_community_without_a_spreadsheet_reaches_a_verified_result,
     a_file_without_names_needs_one_answer,
@@ -317,4 +342,5 @@ stories!(
     a_complete_roll_can_be_corrected_but_not_shrunk,
     totals_that_are_corrected_after_publication_stop_the_announcement,
     recorded_votes_and_petitions_do_not_use_an_incomplete_roll,
+    a_poll_shows_only_totals_that_its_roll_has_matched,
 );

@@ -20008,7 +20008,10 @@ export interface components {
              *     object still has the digest of the list as it was first published.
              */
             masked_digest: string;
-            /** @description What the whole community's roll had to match. Present if it began with registrations. */
+            /**
+             * @description What the whole community's roll had to match. Present if it began with registrations, unless
+             *     the figures were replaced by ones that this poll's roll does not match.
+             */
             official_totals?: components["schemas"]["OfficialTotals"];
             /**
              * @description Whether the area of parking spaces is counted. Totals are given both with and without them.

@@ -13,7 +13,6 @@ use yepiao_api::{
 };
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
-use yepiao_flows::owners::rolls::official_totals;
 use yepiao_flows::upkeep::retention;
 use yepiao_flows::voting::casting::requests;
 use yepiao_flows::voting::check_offer;
@@ -240,7 +239,8 @@ struct PublicRoll {
     parking_counts: bool,
     with_parking: Weights,
     without_parking: Weights,
-    /// What the whole community's roll had to match. Present if it began with registrations.
+    /// What the whole community's roll had to match. Present if it began with registrations, unless
+    /// the figures were replaced by ones that this poll's roll does not match.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     official_totals: Option<OfficialTotals>,
@@ -283,7 +283,7 @@ fn list_voters(
             parking_counts: totals.parking_counts,
             with_parking: totals.with_parking.into(),
             without_parking: totals.without_parking.into(),
-            official_totals: official_totals::find(ctx, &poll.row.community_id)?.map(Into::into),
+            official_totals: polls::find_official_totals(ctx, &poll)?.map(Into::into),
             voters: Page::new(
                 records,
                 limit,

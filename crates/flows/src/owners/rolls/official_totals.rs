@@ -63,15 +63,21 @@ pub fn find(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Off
     Ok(official_totals::find(ctx.conn, community)?)
 }
 
+/// Returns the figures if this version or an earlier one has matched them.
+pub(crate) fn find_matched(
+    ctx: &mut Context<'_>,
+    version: &Version,
+) -> Result<Option<OfficialTotals>> {
+    let Some(official) = find(ctx, &version.community_id)? else { return Ok(None) };
+
+    let has_matched = official.matched_in.is_some_and(|number| number <= version.number)
+        || Size::of_version(version)?.matches(Size::of_official(&official));
+    Ok(has_matched.then_some(official))
+}
+
 /// Whether a quorum or a threshold may be computed from this version.
 pub fn is_complete(ctx: &mut Context<'_>, version: &Version) -> Result<bool> {
-    if began_with_import(ctx, &version.community_id)? {
-        return Ok(true);
-    }
-    let Some(official) = find(ctx, &version.community_id)? else { return Ok(false) };
-
-    Ok(official.matched_in.is_some_and(|number| number <= version.number)
-        || Size::of_version(version)?.matches(Size::of_official(&official)))
+    Ok(began_with_import(ctx, &version.community_id)? || find_matched(ctx, version)?.is_some())
 }
 
 /// Returns the newest version, unless it is incomplete.

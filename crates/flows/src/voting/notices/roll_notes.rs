@@ -5,7 +5,7 @@ use yepiao_election::package::extent_covers;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::SquareMetres;
 
-use crate::owners::rolls::official_totals::{self, Size};
+use crate::owners::rolls::official_totals::Size;
 use crate::owners::rolls::{self, namesakes, unknown, voting_names};
 use crate::voting::late_owners;
 use crate::voting::nominations::{self, RollDoubt};
@@ -63,7 +63,7 @@ fn describe_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
     let mut bereaved = voting_names::list_bereaved_units(ctx, community, &version)?;
     bereaved.retain(|unit| extent_covers(&poll.scope, unit));
 
-    let official = official_totals::find(ctx, community)?.map(|official| {
+    let official = polls::find_official_totals(ctx, poll)?.map(|official| {
         let Size { units, area } = Size::of_official(&official);
         let area = SquareMetres(area);
         format!(

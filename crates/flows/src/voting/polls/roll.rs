@@ -19,6 +19,7 @@ use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::communities;
 use crate::base::column;
 use crate::owners::masked_lists::{self, MaskedList};
+use crate::owners::rolls::official_totals::OfficialTotals;
 use crate::owners::rolls::replay::{ImportEffect, Replay};
 use crate::owners::rolls::{self, StoredRoll, namesakes, official_totals, overlaps};
 use crate::voting::memos;
@@ -301,6 +302,19 @@ pub fn load_public_roll(
         }
     }
     Ok((poll, community, roll))
+}
+
+/// Returns the official totals if the poll's roll has matched them. Figures that were entered for a
+/// later roll say nothing about this poll.
+pub fn find_official_totals(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<OfficialTotals>> {
+    let community = &poll.row.community_id;
+    if official_totals::began_with_import(ctx, community)? {
+        return Ok(None);
+    }
+
+    let Some(id) = super::current_version_id(ctx, poll)? else { return Ok(None) };
+    let version = roll::by_id(ctx.conn, community, &id)?.ok_or(Error::NotFound)?;
+    official_totals::find_matched(ctx, &version)
 }
 
 /// Loads the roll without corrections. Refused after the publication period. Fails with
