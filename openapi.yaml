@@ -51895,7 +51895,7 @@ components:
           description: Whether the roll began with a registration, and so needs official totals.
         official:
           $ref: "#/components/schemas/OfficialTotals"
-          description: Missing until the figures are entered.
+          description: Missing until the figures are entered. Enter them again if `parking_counts` changes.
         parking_counts:
           type: boolean
           description: Whether parking spaces belong in the totals.

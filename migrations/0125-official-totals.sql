@@ -4,6 +4,8 @@ CREATE TABLE official_totals (
     units BIGINT NOT NULL CHECK (units > 0),
     -- In 0.01 m².
     area BIGINT NOT NULL CHECK (area > 0),
+    -- Whether the figures include parking spaces.
+    parking_as_area BOOLEAN NOT NULL,
     -- The document that the figures come from. It is public.
     source TEXT NOT NULL,
     -- The number of the roll version that first matched these figures.

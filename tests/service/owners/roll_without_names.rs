@@ -332,6 +332,29 @@ fn a_poll_shows_only_totals_that_its_roll_has_matched(server: &Server) {
     assert_eq!(read_totals()["units"], 4);
 }
 
+fn counting_parking_spaces_needs_new_totals(server: &Server) {
+    let community = start_with_registrations(server);
+    enter_totals(&community, 4, 32_000).ok(200);
+    import(&community, FLATS, &json!({})).ok(201);
+
+    // The roll has no parking space yet, so it still adds up to the old figures.
+    import(&community, FLATS, &json!({ "parking_as_area": true })).ok(201);
+    let comparison = community.chair.get(&path(&community, "roll/official-totals")).ok(200);
+    assert_eq!(comparison["is_complete"], false);
+    assert_eq!(comparison["official"], Value::Null);
+
+    let flat = path(&community, "roll/flats/1/1/202");
+    community.chair.request("DELETE", &flat).send().problem(409, "below_official_totals");
+
+    assert_eq!(enter_totals(&community, 5, 33_250).ok(200)["is_complete"], false);
+    let space = json!({ "use": "parking", "area_centi_m2": 1250, "owners": [{ "name": "待查" }] });
+    let request = community.chair.request("PUT", &path(&community, "roll/flats/9/-/B001"));
+    request.json(&space).send().ok(201);
+
+    let comparison = community.chair.get(&path(&community, "roll/official-totals")).ok(200);
+    assert_eq!(comparison["is_complete"], true);
+}
+
 stories!(
     a_community_without_a_spreadsheet_reaches_a_verified_result,
     a_file_without_names_needs_one_answer,
@@ -343,4 +366,5 @@ stories!(
     totals_that_are_corrected_after_publication_stop_the_announcement,
     recorded_votes_and_petitions_do_not_use_an_incomplete_roll,
     a_poll_shows_only_totals_that_its_roll_has_matched,
+    counting_parking_spaces_needs_new_totals,
 );

@@ -979,6 +979,7 @@ diesel::table! {
         community_id -> Text,
         units -> BigInt,
         area -> BigInt,
+        parking_as_area -> Bool,
         source -> Text,
         matched_in -> Nullable<BigInt>,
     }

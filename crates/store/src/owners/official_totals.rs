@@ -12,6 +12,8 @@ pub struct OfficialTotals {
     pub units: i64,
     /// In 0.01 m².
     pub area: i64,
+    /// Whether the figures include parking spaces.
+    pub parking_as_area: bool,
     /// The document that the figures come from.
     pub source: String,
     /// The number of the roll version that first matched these figures.

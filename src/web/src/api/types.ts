@@ -19955,7 +19955,7 @@ export interface components {
             is_complete: boolean;
             /** @description Whether the roll began with a registration, and so needs official totals. */
             is_required: boolean;
-            /** @description Missing until the figures are entered. */
+            /** @description Missing until the figures are entered. Enter them again if `parking_counts` changes. */
             official?: components["schemas"]["OfficialTotals"];
             /** @description Whether parking spaces belong in the totals. */
             parking_counts: boolean;

@@ -25,7 +25,7 @@ struct RollCompleteness {
     is_complete: bool,
     /// Whether parking spaces belong in the totals.
     parking_counts: bool,
-    /// Missing until the figures are entered.
+    /// Missing until the figures are entered. Enter them again if `parking_counts` changes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     official: Option<OfficialTotals>,
@@ -46,7 +46,10 @@ fn compare(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<RollComple
     let community = access.community();
     let newest = rolls::latest(ctx, community)?;
     let is_complete = rolls::latest_complete(ctx, community)?.is_some();
-    let official = official_totals::find(ctx, community)?;
+    let official = match &newest {
+        Some(version) => official_totals::find(ctx, version)?,
+        None => None,
+    };
 
     let mut gap = None;
     if let (Some(version), Some(official), false) = (&newest, &official, is_complete) {

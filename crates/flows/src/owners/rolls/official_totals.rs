@@ -16,9 +16,7 @@ use yepiao_store::owners::{official_totals, roll};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::guards;
 use crate::base::fields;
-use crate::owners::rolls::version::{
-    Version, latest, lock_latest_version, read_total, read_totals,
-};
+use crate::owners::rolls::version::{Version, latest, lock_latest_version, read_totals};
 use crate::{CommunityAccess, Context, Error, Explanation, Refusal, Result};
 
 /// Official documents often round the total, so a difference below 1 m² is ignored.
@@ -38,11 +36,17 @@ pub struct Size {
 
 impl Size {
     pub fn of_version(version: &Version) -> Result<Self> {
+        Self::measure(version, version.parking_as_area)
+    }
+
+    fn measure(version: &Version, parking_as_area: bool) -> Result<Self> {
         let totals = read_totals(version)?;
-        let parking = if version.parking_as_area { totals.parking } else { 0 };
+        let parking = if parking_as_area { totals.parking } else { 0 };
+        let weight = if parking_as_area { totals.with_parking } else { totals.without_parking };
+
         let counts = [totals.residential, totals.shops, totals.storage, parking];
         let units = counts.into_iter().fold(0, u64::saturating_add);
-        Ok(Self { units, area: read_total(version)?.area })
+        Ok(Self { units, area: weight.area })
     }
 
     pub const fn of_official(totals: &OfficialTotals) -> Self {
@@ -59,8 +63,11 @@ pub fn began_with_import(ctx: &mut Context<'_>, community: &CommunityId) -> Resu
     Ok(roll::by_number(ctx.conn, community, 1)?.is_some_and(|first| !first.is_amendment()))
 }
 
-pub fn find(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<OfficialTotals>> {
-    Ok(official_totals::find(ctx.conn, community)?)
+/// Returns the figures that this version must match. Those that treat parking spaces differently
+/// do not apply, because a roll that lacks its parking spaces would still match them.
+pub fn find(ctx: &mut Context<'_>, version: &Version) -> Result<Option<OfficialTotals>> {
+    let official = official_totals::find(ctx.conn, &version.community_id)?;
+    Ok(official.filter(|official| official.parking_as_area == version.parking_as_area))
 }
 
 /// Returns the figures if this version or an earlier one has matched them.
@@ -68,7 +75,7 @@ pub(crate) fn find_matched(
     ctx: &mut Context<'_>,
     version: &Version,
 ) -> Result<Option<OfficialTotals>> {
-    let Some(official) = find(ctx, &version.community_id)? else { return Ok(None) };
+    let Some(official) = find(ctx, version)? else { return Ok(None) };
 
     let has_matched = official.matched_in.is_some_and(|number| number <= version.number)
         || Size::of_version(version)?.matches(Size::of_official(&official));
@@ -92,7 +99,7 @@ pub(crate) fn check_complete(ctx: &mut Context<'_>, version: &Version) -> Result
         return Ok(());
     }
 
-    let official = find(ctx, &version.community_id)?.ok_or(Refusal::OfficialTotalsMissing)?;
+    let official = find(ctx, version)?.ok_or(Refusal::OfficialTotalsMissing)?;
     let messages = describe_gap(Size::of_version(version)?, Size::of_official(&official));
     let explanation = Explanation { messages, latest: None, fields: Vec::new() };
     Err(Error::Explained(Refusal::RollIncomplete, Box::new(explanation)))
@@ -146,7 +153,7 @@ pub fn save(
     let area = validate_figure("area_centi_m2", size.area, MAX_AREA)?;
     let source = fields::line("source", source, MAX_SOURCE_LEN)?;
 
-    let unchanged = find(ctx, community)?.filter(|old| Size::of_official(old) == size);
+    let unchanged = find(ctx, &newest)?.filter(|old| Size::of_official(old) == size);
     let matched_now = Size::of_version(&newest)?.matches(size).then_some(newest.number);
     let matched_in = unchanged.and_then(|old| old.matched_in).or(matched_now);
 
@@ -155,7 +162,14 @@ pub fn save(
         ("area_centi_m2", area.into()),
         ("source", source.as_str().into()),
     ];
-    let row = OfficialTotals { community_id: community.clone(), units, area, source, matched_in };
+    let row = OfficialTotals {
+        community_id: community.clone(),
+        units,
+        area,
+        parking_as_area: newest.parking_as_area,
+        source,
+        matched_in,
+    };
     official_totals::save(ctx.conn, &row)?;
     audit::record_in_community(ctx, access, Action::OfficialTotalsEntered, &newest.id, &details)
 }
@@ -172,8 +186,11 @@ fn validate_figure(field: &str, value: u64, max: u64) -> Result<i64> {
 /// Notes that a new version completes the roll, or refuses one that would make it incomplete again.
 /// An open recorded vote follows the newest version, so a check at its start would not be enough.
 pub(super) fn admit_version(ctx: &mut Context<'_>, version: &Version) -> Result<()> {
-    let Some(official) = find(ctx, &version.community_id)? else { return Ok(()) };
-    let size = Size::of_version(version)?;
+    let community = &version.community_id;
+    let Some(official) = official_totals::find(ctx.conn, community)? else { return Ok(()) };
+
+    // A version that changes whether parking spaces count must not escape the lower limit.
+    let size = Size::measure(version, official.parking_as_area)?;
     let wanted = Size::of_official(&official);
 
     if official.matched_in.is_some() && size.units < wanted.units {
