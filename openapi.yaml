@@ -51327,7 +51327,8 @@ components:
           - "null"
           description: |-
             Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
-            roll and any replaced owners return. A unit that the claim added is removed.
+            roll and any replaced owners return. A unit that the claim added is removed, or stays with
+            an unknown owner if the official totals need it.
       additionalProperties: false
     RelayedSigner:
       type: object

@@ -355,6 +355,29 @@ fn counting_parking_spaces_needs_new_totals(server: &Server) {
     assert_eq!(comparison["is_complete"], true);
 }
 
+fn an_undone_registration_leaves_a_flat_that_the_totals_need(server: &Server) {
+    let community = Community::new(server);
+    let needed = register(&community, 0, "13904310000", "new_unit");
+    register(&community, 1, "13904310001", "new_unit");
+    assert_eq!(enter_totals(&community, 2, 16_000).ok(200)["is_complete"], true);
+    let surplus = register(&community, 2, "13904310002", "new_unit");
+
+    let undo = json!({ "reason": "not_proven", "answer": "确认错了", "undo": true });
+    decide(&community, &surplus, "reject", &undo).ok(200);
+    assert_eq!(list_names(&community), ["丁**", "王**"]);
+
+    decide(&community, &needed, "reject", &undo).ok(200);
+    let names = list_names(&community);
+    assert!(names.len() == 2 && names[0] != "丁**", "{names:?}");
+
+    // Only a flat whose owner is unknown accepts this decision.
+    let claim = submit(&community, "1-1-101", "孙红梅", "13904310003");
+    let mut body = build_confirmation("identifies");
+    body["base"] = json!(list_versions(&community)[0]);
+    decide(&community, &claim, "confirm", &body).ok(200);
+    assert_eq!(list_names(&community), ["孙**", "王**"]);
+}
+
 stories!(
     a_community_without_a_spreadsheet_reaches_a_verified_result,
     a_file_without_names_needs_one_answer,
@@ -367,4 +390,5 @@ stories!(
     recorded_votes_and_petitions_do_not_use_an_incomplete_roll,
     a_poll_shows_only_totals_that_its_roll_has_matched,
     counting_parking_spaces_needs_new_totals,
+    an_undone_registration_leaves_a_flat_that_the_totals_need,
 );

@@ -19677,7 +19677,8 @@ export interface components {
             reason: string;
             /**
              * @description Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
-             *     roll and any replaced owners return. A unit that the claim added is removed.
+             *     roll and any replaced owners return. A unit that the claim added is removed, or stays with
+             *     an unknown owner if the official totals need it.
              */
             undo?: boolean | null;
         };

@@ -131,7 +131,8 @@ struct Rejection {
     #[schema(min_length = 1, max_length = 500)]
     answer: String,
     /// Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
-    /// roll and any replaced owners return. A unit that the claim added is removed.
+    /// roll and any replaced owners return. A unit that the claim added is removed, or stays with
+    /// an unknown owner if the official totals need it.
     undo: Option<bool>,
 }
 

@@ -1,5 +1,6 @@
 //! Takes back a claim that was confirmed by mistake.
 
+use yepiao_assembly::roll_import::UNKNOWN_OWNER;
 use yepiao_store::ids::ClaimId;
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 
@@ -10,7 +11,8 @@ use crate::owners::claims::{PersonalData, late};
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::registrations::{self, Registration};
-use crate::owners::rolls::{self, Amendment, UnitChange};
+use crate::owners::rolls::version::Version;
+use crate::owners::rolls::{self, Amendment, Owner, UnitChange, UnitContent, official_totals};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// Rejects a confirmed claim and reverts its change to the roll. Like any correction, this is
@@ -41,16 +43,33 @@ pub fn undo(
         return Err(fields::invalid_field("undo", "unknown", messages));
     };
 
-    let new_content = registration.revert();
+    let base = rolls::latest(ctx, access.community())?.ok_or(Error::NotFound)?;
+    let new_content = revert(ctx, &base, &registration)?;
     let change = UnitChange { unit: registration.current.address, new_content };
     let amendment = Amendment { change, phones: GivenPhones::new() };
-    let base = rolls::latest(ctx, access.community())?.ok_or(Error::NotFound)?;
     let roll_reason = format!("撤销业主登记 {}", claim.number);
     rolls::amend(ctx, access, Some(&base.id), amendment, Cause::Claim(id), &roll_reason)?;
 
     claim::reopen(ctx.conn, id)?;
     audit::record_in_community(ctx, access, Action::ClaimUndone, id, &[])?;
     reject(ctx, access, id, version, reason, answer)
+}
+
+/// Returns the unit without the registration, or `None` to remove it. A unit that the official
+/// totals need exists whoever owns it, so it stays with an unknown owner.
+fn revert(
+    ctx: &mut Context<'_>,
+    base: &Version,
+    registration: &Registration,
+) -> Result<Option<UnitContent>> {
+    let current = &registration.current.content;
+    let reverted = registration.revert();
+    if reverted.is_some() || official_totals::may_remove_unit(ctx, base, current.purpose)? {
+        return Ok(reverted);
+    }
+
+    let owners = vec![Owner::new(ctx.vault, &base.community_id, UNKNOWN_OWNER.to_owned(), None)];
+    Ok(Some(UnitContent { developer: None, representative: None, owners, ..*current }))
 }
 
 pub(super) fn find_undoable(ctx: &mut Context<'_>, claim: &Claim) -> Result<Option<Registration>> {

@@ -8,6 +8,7 @@
 //! A complete roll can be corrected like any other, but cannot fall below the official number of
 //! units. A roll that began with an import is always complete. Nothing here reads a unit.
 
+use yepiao_election::roll::UnitUse;
 use yepiao_election::weight::SquareMetres;
 use yepiao_store::ids::CommunityId;
 pub use yepiao_store::owners::official_totals::OfficialTotals;
@@ -181,6 +182,22 @@ fn validate_figure(field: &str, value: u64, max: u64) -> Result<i64> {
         return Err(fields::invalid_field(field, "out_of_range", messages));
     }
     Ok(i64::try_from(value)?)
+}
+
+/// Whether the newest version may lose a unit with this use and still be [admitted](admit_version).
+pub(crate) fn may_remove_unit(
+    ctx: &mut Context<'_>,
+    newest: &Version,
+    purpose: UnitUse,
+) -> Result<bool> {
+    let official = official_totals::find(ctx.conn, &newest.community_id)?;
+    let Some(official) = official.filter(|official| official.matched_in.is_some()) else {
+        return Ok(true);
+    };
+
+    let is_counted = purpose != UnitUse::Parking || official.parking_as_area;
+    let size = Size::measure(newest, official.parking_as_area)?;
+    Ok(!is_counted || size.units > Size::of_official(&official).units)
 }
 
 /// Notes that a new version completes the roll, or refuses one that would make it incomplete again.
