@@ -20,6 +20,7 @@ use crate::base::submission_limits::Submitter;
 use crate::governance::lists::lapses;
 use crate::governance::petitions::initiator::Initiator;
 use crate::governance::terms;
+use crate::owners::rolls::Unit;
 use crate::voting::objections::{self, ObjectionInput};
 use crate::voting::{nominations, polls};
 use crate::{CommunityAccess, Context, Result};
@@ -58,11 +59,13 @@ pub(super) fn after_roll_changed(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     by: &AccountId,
-    saved: &[&UnitAddress],
+    saved: &[&Unit],
 ) -> Result<()> {
+    let addresses: Vec<&UnitAddress> = saved.iter().map(|unit| &unit.address).collect();
+
     nominations::follow_roll(ctx, community)?;
-    crate::voting::late_owners::follow_roll(ctx, community, by, saved)?;
-    terms::compare_with_roll(ctx, community, by)
+    crate::voting::late_owners::follow_roll(ctx, community, by, &addresses)?;
+    terms::compare_with_roll(ctx, community, by, saved)
 }
 
 /// Counts the responses to open lists that would become invalid if `roll` were accepted. This

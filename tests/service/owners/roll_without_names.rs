@@ -3,6 +3,7 @@
 use crate::builders::notices::begun;
 use crate::builders::polls::step;
 use crate::builders::rolls::{number, set_owners};
+use crate::builders::terms::{self, TermCommunity};
 use crate::builders::{agenda, claims, later, verify_record};
 use crate::prelude::*;
 
@@ -378,6 +379,28 @@ fn an_undone_registration_leaves_a_flat_that_the_totals_need(server: &Server) {
     assert_eq!(list_names(&community), ["孙**", "王**"]);
 }
 
+fn a_member_is_matched_when_their_flat_gets_its_first_name(server: &Server) {
+    let community = Community::new(server);
+    let Community { chair, id, .. } = &community;
+    let members = ["丁建国", "王桂兰", "赵志强", "孙红梅", "周德海"];
+    TermCommunity::new(server, chair, id, &members, &[], 400);
+    let find_room =
+        |name: &str| terms::member(&terms::current(chair, id), name)["unit"]["room"].take();
+
+    register(&community, 0, "13904310000", "new_unit");
+    register(&community, 1, "13904310001", "new_unit");
+    assert_eq!(find_room("王桂兰"), "102");
+
+    import(&community, FLATS, &json!({})).ok(201);
+    register(&community, 2, "13904310002", "identifies");
+    assert_eq!(find_room("赵志强"), "201");
+
+    // A buyer may only share the member's name.
+    set_owners(chair, id, "1-1-202", &json!([{ "name": "吴立新" }]));
+    set_owners(chair, id, "1-1-202", &json!([{ "name": "孙红梅" }]));
+    assert_eq!(find_room("孙红梅"), Value::Null);
+}
+
 stories!(
     a_community_without_a_spreadsheet_reaches_a_verified_result,
     a_file_without_names_needs_one_answer,
@@ -391,4 +414,5 @@ stories!(
     a_poll_shows_only_totals_that_its_roll_has_matched,
     counting_parking_spaces_needs_new_totals,
     an_undone_registration_leaves_a_flat_that_the_totals_need,
+    a_member_is_matched_when_their_flat_gets_its_first_name,
 );

@@ -12,7 +12,7 @@ use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
 };
 use crate::governance::terms::events::{apply_event, new_event};
-use crate::owners::rolls::{self, holders};
+use crate::owners::rolls::{self, Unit, holders};
 use crate::{Context, Result};
 
 /// Finds the owner with this name in a flat, in version `number` of the roll. `unit` may be spelled
@@ -73,11 +73,12 @@ pub(super) fn rematch_member_to_roll(
 }
 
 /// Compares the committee with the newest roll. Called whenever a version is added; `actor` is the
-/// account that made it.
+/// account that made it, and `saved` are its new and changed units.
 pub(crate) fn compare_with_roll(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     actor: &AccountId,
+    saved: &[&Unit],
 ) -> Result<()> {
     if find_current(ctx, community)?.is_none() {
         return Ok(());
@@ -85,11 +86,34 @@ pub(crate) fn compare_with_roll(
     let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
 
     let before = stored_term.term.members.clone();
-    if roll::latest_version_number(ctx.conn, community)? == 1 {
-        match_flats_by_name(ctx, community, &mut stored_term.term.members)?;
+    for member in stored_term.term.members.iter_mut().filter(|member| member.holding.is_none()) {
+        if is_first_named_owner(ctx, community, saved, member)? {
+            match_flats_by_name(ctx, community, std::slice::from_mut(member))?;
+        }
     }
+
     remove_members_who_sold(ctx, &mut stored_term, actor)?;
     if stored_term.term.members == before { Ok(()) } else { stored_term.save(ctx) }
+}
+
+/// Whether one of the `saved` units has the member's name, and had no name in the previous version.
+/// A buyer does not count, because they are more likely a namesake than the member.
+fn is_first_named_owner(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    saved: &[&Unit],
+    member: &Member,
+) -> Result<bool> {
+    let name = typed::name(&member.name);
+    for unit in saved {
+        if unit.content.owners.iter().any(|owner| owner.name == name) {
+            let previous = roll::latest_version_number(ctx.conn, community)?.saturating_sub(1);
+            if !holders::has_named_owner(ctx, community, previous, &unit.address)? {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
 }
 
 /// Removes a member who has sold their flat, and flags members whose ownership is unclear. The

@@ -497,7 +497,7 @@ impl PreparedVersion {
         let version = self.make_visible(ctx)?;
         events::emit(ctx, &version.community_id, EventType::RollChanged, None, Some(&version.id));
 
-        let saved: Vec<_> = self.added_units.iter().map(|(_, unit)| &unit.address).collect();
+        let saved: Vec<_> = self.added_units.iter().map(|(_, unit)| unit).collect();
         reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by, &saved)?;
         Ok(version)
     }

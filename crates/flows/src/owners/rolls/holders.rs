@@ -29,6 +29,18 @@ pub(crate) fn find_unit(
     row.map(|row| Unit::open(ctx.vault, &row).map(to_owned_unit)).transpose()
 }
 
+/// Whether the version with this number lists the unit and names one of its owners.
+pub(crate) fn has_named_owner(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    number: i64,
+    address: &UnitAddress,
+) -> Result<bool> {
+    let row = roll_unit::find_in_version(ctx.conn, community, number, &address.sort_key())?;
+    let Some(row) = row else { return Ok(false) };
+    Ok(!Unit::open(ctx.vault, &row)?.content.is_nameless())
+}
+
 /// Lists a version's units with a holder who has the ID number of one of `wanted`, or a name that
 /// [matches](yepiao_assembly::spelling::name::is_same) theirs. Of these, it returns those with a
 /// holder who satisfies `is_wanted`, in the order of the roll.

@@ -119,8 +119,8 @@ pub fn put(
 ) -> Result<SavedFlat> {
     let community = access.community();
 
-    // Only the first version's phone numbers count as original, and only that version is matched
-    // with the committee. It must therefore hold the whole community.
+    // Only the first version's phone numbers count as original, so it must hold the whole
+    // community.
     latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
 
     let address = resolve_address(ctx, community, address)?;
