@@ -11,3 +11,7 @@ CREATE TABLE official_totals (
     -- The number of the roll version that first matched these figures.
     matched_in BIGINT
 );
+
+-- Finds the flats that an address without a building may mean. The room comes first, so that no
+-- other query prefers this index to the one that keeps the roll in order.
+CREATE INDEX roll_units_by_room ON roll_units (room, community_id, stair);

@@ -4,6 +4,7 @@ use crate::builders::rolls::number;
 use crate::builders::{Election, claims, nominations};
 use crate::prelude::*;
 use crate::support::exports::saves;
+use crate::support::plans;
 use crate::support::values::{escaped, text};
 
 const NAMES: [&str; 6] = ["丁文华", "王秀兰", "叶建国", "刘桂英", "李志强", "童新民"];
@@ -150,6 +151,29 @@ fn a_missing_building_does_not_add_a_listed_unit_again(server: &Server) {
 
     roll.import(&write_space("101"), true).ok(201);
     roll.put("4/1/101").ok(201);
+}
+
+#[test]
+fn a_new_flat_without_a_building_does_not_read_every_building() {
+    let count_reads = |buildings: u32| {
+        let server = Server::on_sqlite();
+        let addresses: Vec<String> = (1..=buildings).map(|name| format!("{name},1,101")).collect();
+        let rows: Vec<_> = addresses.iter().map(|address| (address.as_str(), 0)).collect();
+        let roll = Roll::new(&server, &write_file(&rows));
+
+        let mut steps = plans::list_steps(&server, &roll.community, || {
+            roll.put("-/-/B001").ok(201);
+            roll.put("-/2/101").ok(201);
+        });
+        steps.retain(|step| step.split(' ').nth(1) == Some("roll_units"));
+
+        let keys = ["place=", "place>", "room=", "(id="];
+        let is_narrow = |step: &String| keys.iter().any(|key| step.contains(key));
+        assert!(steps.iter().all(is_narrow), "{steps:#?}");
+        steps.len()
+    };
+
+    assert_eq!(count_reads(2), count_reads(20));
 }
 
 fn approve_as_new_flat(server: &Server, unit: Value) -> Answer {

@@ -7,6 +7,9 @@ use yepiao_election::roll::UnitAddress;
 
 use super::address::full_building;
 
+/// More than any system pads a room with.
+const MAX_LEADING_ZEROS: usize = 8;
+
 /// Ignores leading zeros, and how an address is divided into its three parts.
 pub(super) fn to_key(UnitAddress { building, stair, room }: &UnitAddress) -> String {
     let parts = [building, stair, room].into_iter().filter(|part| !part.is_empty());
@@ -96,6 +99,19 @@ pub fn split_room(room: &str) -> (&str, &str) {
     let letters = room.strip_suffix(rest).unwrap_or_default();
     let number = if letters.is_empty() { rest } else { rest.trim_start_matches('-') };
     (letters, number.trim_start_matches('0'))
+}
+
+/// Lists the spellings that [`split_room`] reads as this room, so that an index can find them.
+pub fn list_room_spellings(room: &str) -> Vec<String> {
+    let (letters, number) = split_room(room);
+
+    let mut spellings = vec![room.to_owned()];
+    for zeros in (0..=MAX_LEADING_ZEROS).map(|count| "0".repeat(count)) {
+        spellings.push(format!("{letters}{zeros}{number}"));
+        spellings.push(format!("{letters}-{zeros}{number}"));
+    }
+    spellings.retain(|spelling| split_room(spelling) == (letters, number));
+    spellings
 }
 
 /// Gives one name to the buildings that systems write in several ways. `-` stands for none.

@@ -147,6 +147,26 @@ pub fn list_rooms(
     Ok(rows.select((roll_units::stair, roll_units::room)).load(conn)?)
 }
 
+/// Returns the building, stairwell and room of up to `limit` current units that have one of these
+/// rooms, in no order. `stairs` limits it to those stairwells.
+pub fn list_addresses_by_room(
+    conn: &mut Connection,
+    community: &CommunityId,
+    rooms: &[String],
+    stairs: Option<&[String]>,
+    limit: i64,
+) -> Result<Vec<(String, String, String)>> {
+    let number = roll::latest_version_number(conn, community)?;
+    let rows = units!(community, number)
+        .filter(roll_units::room.eq_any(rooms))
+        .limit(limit)
+        .select((roll_units::building, roll_units::stair, roll_units::room));
+    match stairs {
+        None => Ok(rows.load(conn)?),
+        Some(stairs) => Ok(rows.filter(roll_units::stair.eq_any(stairs)).load(conn)?),
+    }
+}
+
 /// Finds a unit by id in the newest version of the roll.
 pub fn by_id(
     conn: &mut Connection,

@@ -1,6 +1,7 @@
 //! Lists the addresses on the newest roll for imports and the owner's flat picker. Addresses are
 //! public knowledge, and nothing is decrypted.
 
+use yepiao_assembly::spelling::listed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::{CommunityId, UnitId};
@@ -52,6 +53,27 @@ pub fn list_flats(
         .into_iter()
         .map(|(stair, room)| UnitAddress { building: building.to_owned(), stair, room })
         .collect())
+}
+
+/// Lists up to `limit` flats in any building that [may be](listed::may_be_same_door) this one.
+pub(super) fn list_same_doors(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    flat: &UnitAddress,
+    limit: usize,
+) -> Result<Vec<UnitAddress>> {
+    let rooms = listed::list_room_spellings(&flat.room);
+    let stairs = [flat.stair.clone(), String::new()];
+    let stairs = (!flat.stair.is_empty()).then_some(stairs.as_slice());
+    let limit = i64::try_from(limit)?;
+
+    let rows = roll_unit::list_addresses_by_room(ctx.conn, community, &rooms, stairs, limit)?;
+    let mut flats: Vec<UnitAddress> = rows
+        .into_iter()
+        .map(|(building, stair, room)| UnitAddress { building, stair, room })
+        .collect();
+    flats.sort_by_cached_key(UnitAddress::sort_key);
+    Ok(flats)
 }
 
 pub(super) fn list_all(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<UnitAddress>> {

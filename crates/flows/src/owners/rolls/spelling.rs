@@ -19,7 +19,7 @@ use crate::accounts::buildings::list_building_names;
 use crate::base::fields;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::MAX_LISTED_UNITS;
-use crate::owners::rolls::flats::list_flats;
+use crate::owners::rolls::flats::{list_flats, list_same_doors};
 use crate::owners::rolls::registrations::filter_by_names;
 use crate::owners::rolls::version::Version;
 use crate::{Context, Error, InvalidField, Refusal, Result};
@@ -112,6 +112,12 @@ fn check_no_similar_flat(
         return refuse_similar([(flat, found)].into_iter());
     }
 
+    // It may be in any building, and reading them all would mean reading the whole roll.
+    if listed::to_usual_building(&flat.building).is_empty() {
+        let similar = list_same_doors(ctx, community, flat, MAX_LISTED_UNITS)?;
+        return refuse_similar(similar.iter().map(|other| (flat, other)));
+    }
+
     // A building without a phase may be that of any phase.
     let on_roll = address::building_on_roll(&flat.building, &buildings);
     let is_open = !buildings.contains(&on_roll) && address::part_of(&flat.building).is_none();
@@ -122,7 +128,7 @@ fn check_no_similar_flat(
         if usual == wanted || (is_open && strip_zone(building) == flat.building) {
             let others = list_flats(ctx, community, building)?.into_iter();
             similar.extend(others.filter(|other| listed::may_be_same_door(flat, other)));
-        } else if usual.is_empty() || wanted.is_empty() {
+        } else if usual.is_empty() {
             let others = list_flats(ctx, community, building)?.into_iter();
             similar.extend(others.filter(|other| listed::may_omit_building(flat, other)));
         }
