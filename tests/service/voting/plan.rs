@@ -374,6 +374,26 @@ fn the_text_of_a_call_follows_its_dates(server: &Server) {
     assert!(saved["parts"].to_string().contains("2031年5月20日 24:00"), "{saved}");
 }
 
+fn an_edited_part_of_a_call_may_name_the_old_deadline(server: &Server) {
+    let stage = Stage::new(server, &[election()]);
+    stage.publishes(ROLL);
+
+    let kind = json!({ "kind": "call_for_candidates" });
+    let (notice, mut draft) = begun(&stage.chair, &stage.poll, &kind);
+    draft["window"] = json!({ "from": "2031-05-04", "until": "2031-05-20" });
+    let mut draft = stage.chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
+
+    let extension = "原定 2031年5月20日 24:00 截止，现延长至 2031年5月27日 24:00。";
+    let parts = draft["parts"].as_array_mut().unwrap();
+    parts.iter_mut().find(|part| part["part"] == "matter").unwrap()["text"] = json!(extension);
+    draft["window"]["until"] = json!("2031-05-27");
+    let saved = stage.chair.put(&notice, "\"2\"", &filled(&draft, &json!(BOARDS))).ok(200);
+
+    let text = saved["parts"].to_string();
+    assert!(text.contains(extension), "{text}");
+    assert!(text.contains("2031年5月4日 至 2031年5月27日 24:00"), "{text}");
+}
+
 /// Returns the day on which voting starts, after checking that the timeline agrees with itself.
 #[track_caller]
 fn read_agreed_start(stage: &Stage<'_>, query: &str) -> String {
@@ -453,6 +473,7 @@ fn every_code_that_can_block_a_step_has_a_call_that_removes_it() {
 stories!(
     a_call_for_candidates_cannot_lift_the_deadline,
     the_text_of_a_call_follows_its_dates,
+    an_edited_part_of_a_call_may_name_the_old_deadline,
     the_plan_for_an_announcement_today_comes_true,
     a_blocker_names_the_call_that_removes_it,
     the_plan_and_the_proposed_dates_name_the_same_start,

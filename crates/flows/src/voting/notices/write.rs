@@ -239,12 +239,15 @@ pub fn update(
         }
     }
 
-    // Owners read the text, so it must follow the dates that the service enforces.
+    // Owners read the text, so it must follow the dates that the service enforces. An edited
+    // part may name the old dates on purpose, as in 原定……，现延长至…….
     let windows = notice.text.window.zip(change.window);
     notice.text.window = change.window;
-    notice.text.parts = change.parts;
+    let old_parts = std::mem::replace(&mut notice.text.parts, change.parts);
     for part in &mut notice.text.parts {
-        if let Some((before, after)) = windows {
+        if let Some((before, after)) = windows
+            && old_parts.contains(part)
+        {
             for describe in [describe_period, describe_deadline] {
                 part.text = part.text.replace(&describe(before), &describe(after));
             }
