@@ -239,14 +239,16 @@ pub fn update(
         }
     }
 
-    // Owners read the text, so it must follow the dates that the service enforces. An edited
-    // part may name the old dates on purpose, as in 原定……，现延长至…….
+    // Owners read the text, so it must follow the dates that the service enforces. A part that
+    // already has the new dates names the old ones on purpose, as in 原定……，现延长至…….
     let windows = notice.text.window.zip(change.window);
     notice.text.window = change.window;
-    let old_parts = std::mem::replace(&mut notice.text.parts, change.parts);
+    notice.text.parts = change.parts;
     for part in &mut notice.text.parts {
         if let Some((before, after)) = windows
-            && old_parts.contains(part)
+            && ![describe_period, describe_deadline].iter().any(|describe| {
+                describe(before) != describe(after) && part.text.contains(&describe(after))
+            })
         {
             for describe in [describe_period, describe_deadline] {
                 part.text = part.text.replace(&describe(before), &describe(after));
