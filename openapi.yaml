@@ -52169,7 +52169,8 @@ components:
           - "null"
           description: |-
             Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
-            roll and any replaced owners return. A unit that the claim added is removed.
+            roll and any replaced owners return. A unit that the claim added is removed, or stays with
+            an unknown owner if the official totals need it.
       additionalProperties: false
     RelayedSigner:
       type: object
@@ -52737,7 +52738,7 @@ components:
           description: Whether the roll began with a registration, and so needs official totals.
         official:
           $ref: "#/components/schemas/OfficialTotals"
-          description: Missing until the figures are entered.
+          description: Missing until the figures are entered. Enter them again if `parking_counts` changes.
         parking_counts:
           type: boolean
           description: Whether parking spaces belong in the totals.
@@ -52840,7 +52841,9 @@ components:
             object still has the digest of the list as it was first published.
         official_totals:
           $ref: "#/components/schemas/OfficialTotals"
-          description: What the whole community's roll had to match. Present if it began with registrations.
+          description: |-
+            What the whole community's roll had to match. Present if it began with registrations, unless
+            the figures were replaced by ones that this poll's roll does not match.
         parking_counts:
           type: boolean
           description: |-

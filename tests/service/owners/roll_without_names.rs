@@ -1,7 +1,9 @@
 //! Communities that start with a list of flats, or with no roll at all.
 
+use crate::builders::notices::begun;
 use crate::builders::polls::step;
 use crate::builders::rolls::{number, set_owners};
+use crate::builders::terms::{self, TermCommunity};
 use crate::builders::{agenda, claims, later, verify_record};
 use crate::prelude::*;
 
@@ -307,6 +309,98 @@ fn recorded_votes_and_petitions_do_not_use_an_incomplete_roll(server: &Server) {
     assert_eq!(read_public("")["owners"], 4);
 }
 
+fn a_poll_shows_only_totals_that_its_roll_has_matched(server: &Server) {
+    let community = start_with_registrations(server);
+    enter_totals(&community, 3, 24_000).ok(200);
+    let poll = draft_poll(&community, &json!([]));
+    let id = publish_newest(&community, &poll).ok(200)["id"].take();
+
+    let public_roll = format!("/api/v1/public/polls/{}/roll", id.as_str().unwrap());
+    let read_totals = || server.get(&public_roll).ok(200)["official_totals"].take();
+    let notice_has_totals = || {
+        let (_, draft) = begun(&community.chair, &poll, &json!({ "kind": "roll" }));
+        draft["parts"].to_string().contains(SOURCE)
+    };
+    assert_eq!(read_totals()["units"], 3);
+    assert!(notice_has_totals());
+
+    enter_totals(&community, 4, 32_000).ok(200);
+    import(&community, FLATS, &json!({})).ok(201);
+    assert_eq!(read_totals(), Value::Null);
+    assert!(!notice_has_totals());
+
+    publish_newest(&community, &poll).ok(200);
+    assert_eq!(read_totals()["units"], 4);
+}
+
+fn counting_parking_spaces_needs_new_totals(server: &Server) {
+    let community = start_with_registrations(server);
+    enter_totals(&community, 4, 32_000).ok(200);
+    import(&community, FLATS, &json!({})).ok(201);
+
+    // The roll has no parking space yet, so it still adds up to the old figures.
+    import(&community, FLATS, &json!({ "parking_as_area": true })).ok(201);
+    let comparison = community.chair.get(&path(&community, "roll/official-totals")).ok(200);
+    assert_eq!(comparison["is_complete"], false);
+    assert_eq!(comparison["official"], Value::Null);
+
+    let flat = path(&community, "roll/flats/1/1/202");
+    community.chair.request("DELETE", &flat).send().problem(409, "below_official_totals");
+
+    assert_eq!(enter_totals(&community, 5, 33_250).ok(200)["is_complete"], false);
+    let space = json!({ "use": "parking", "area_centi_m2": 1250, "owners": [{ "name": "待查" }] });
+    let request = community.chair.request("PUT", &path(&community, "roll/flats/9/-/B001"));
+    request.json(&space).send().ok(201);
+
+    let comparison = community.chair.get(&path(&community, "roll/official-totals")).ok(200);
+    assert_eq!(comparison["is_complete"], true);
+}
+
+fn an_undone_registration_leaves_a_flat_that_the_totals_need(server: &Server) {
+    let community = Community::new(server);
+    let needed = register(&community, 0, "13904310000", "new_unit");
+    register(&community, 1, "13904310001", "new_unit");
+    assert_eq!(enter_totals(&community, 2, 16_000).ok(200)["is_complete"], true);
+    let surplus = register(&community, 2, "13904310002", "new_unit");
+
+    let undo = json!({ "reason": "not_proven", "answer": "确认错了", "undo": true });
+    decide(&community, &surplus, "reject", &undo).ok(200);
+    assert_eq!(list_names(&community), ["丁**", "王**"]);
+
+    decide(&community, &needed, "reject", &undo).ok(200);
+    let names = list_names(&community);
+    assert!(names.len() == 2 && names[0] != "丁**", "{names:?}");
+
+    // Only a flat whose owner is unknown accepts this decision.
+    let claim = submit(&community, "1-1-101", "孙红梅", "13904310003");
+    let mut body = build_confirmation("identifies");
+    body["base"] = json!(list_versions(&community)[0]);
+    decide(&community, &claim, "confirm", &body).ok(200);
+    assert_eq!(list_names(&community), ["孙**", "王**"]);
+}
+
+fn a_member_is_matched_when_their_flat_gets_its_first_name(server: &Server) {
+    let community = Community::new(server);
+    let Community { chair, id, .. } = &community;
+    let members = ["丁建国", "王桂兰", "赵志强", "孙红梅", "周德海"];
+    TermCommunity::new(server, chair, id, &members, &[], 400);
+    let find_room =
+        |name: &str| terms::member(&terms::current(chair, id), name)["unit"]["room"].take();
+
+    register(&community, 0, "13904310000", "new_unit");
+    register(&community, 1, "13904310001", "new_unit");
+    assert_eq!(find_room("王桂兰"), "102");
+
+    import(&community, FLATS, &json!({})).ok(201);
+    register(&community, 2, "13904310002", "identifies");
+    assert_eq!(find_room("赵志强"), "201");
+
+    // A buyer may only share the member's name.
+    set_owners(chair, id, "1-1-202", &json!([{ "name": "吴立新" }]));
+    set_owners(chair, id, "1-1-202", &json!([{ "name": "孙红梅" }]));
+    assert_eq!(find_room("孙红梅"), Value::Null);
+}
+
 stories!(
     a_community_without_a_spreadsheet_reaches_a_verified_result,
     a_file_without_names_needs_one_answer,
@@ -317,4 +411,8 @@ stories!(
     a_complete_roll_can_be_corrected_but_not_shrunk,
     totals_that_are_corrected_after_publication_stop_the_announcement,
     recorded_votes_and_petitions_do_not_use_an_incomplete_roll,
+    a_poll_shows_only_totals_that_its_roll_has_matched,
+    counting_parking_spaces_needs_new_totals,
+    an_undone_registration_leaves_a_flat_that_the_totals_need,
+    a_member_is_matched_when_their_flat_gets_its_first_name,
 );

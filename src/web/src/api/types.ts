@@ -20074,7 +20074,8 @@ export interface components {
             reason: string;
             /**
              * @description Set this to reject a claim that was confirmed by mistake. The claimant is removed from the
-             *     roll and any replaced owners return. A unit that the claim added is removed.
+             *     roll and any replaced owners return. A unit that the claim added is removed, or stays with
+             *     an unknown owner if the official totals need it.
              */
             undo?: boolean | null;
         };
@@ -20352,7 +20353,7 @@ export interface components {
             is_complete: boolean;
             /** @description Whether the roll began with a registration, and so needs official totals. */
             is_required: boolean;
-            /** @description Missing until the figures are entered. */
+            /** @description Missing until the figures are entered. Enter them again if `parking_counts` changes. */
             official?: components["schemas"]["OfficialTotals"];
             /** @description Whether parking spaces belong in the totals. */
             parking_counts: boolean;
@@ -20405,7 +20406,10 @@ export interface components {
              *     object still has the digest of the list as it was first published.
              */
             masked_digest: string;
-            /** @description What the whole community's roll had to match. Present if it began with registrations. */
+            /**
+             * @description What the whole community's roll had to match. Present if it began with registrations, unless
+             *     the figures were replaced by ones that this poll's roll does not match.
+             */
             official_totals?: components["schemas"]["OfficialTotals"];
             /**
              * @description Whether the area of parking spaces is counted. Totals are given both with and without them.

@@ -239,12 +239,17 @@ pub fn update(
         }
     }
 
-    // Owners read the text, so it must follow the dates that the service enforces.
+    // Owners read the text, so it must follow the dates that the service enforces. A part that
+    // already has the new dates names the old ones on purpose, as in 原定……，现延长至…….
     let windows = notice.text.window.zip(change.window);
     notice.text.window = change.window;
     notice.text.parts = change.parts;
     for part in &mut notice.text.parts {
-        if let Some((before, after)) = windows {
+        if let Some((before, after)) = windows
+            && ![describe_period, describe_deadline].iter().any(|describe| {
+                describe(before) != describe(after) && part.text.contains(&describe(after))
+            })
+        {
             for describe in [describe_period, describe_deadline] {
                 part.text = part.text.replace(&describe(before), &describe(after));
             }
