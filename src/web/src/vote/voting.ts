@@ -599,8 +599,10 @@ export function leave(): void {
   state.screen = 'trouble';
 }
 
-/** The serial of the slip, for a witness or an objection. */
-export const serialShown = (): string => groupedSerial(slip?.serial ?? '');
+export const slipSerial = (): string => slip?.serial ?? '';
+
+/** The serial of the slip, for a witness. */
+export const serialShown = (): string => groupedSerial(slipSerial());
 
 /** Goes one step back within the page; false if there is none. */
 export function back(): boolean {

@@ -6,7 +6,7 @@ import { room } from '../../base/figures.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
-import { serialShown, state } from '../voting.ts';
+import { slipSerial, state } from '../voting.ts';
 import { W } from '../words.ts';
 import { T } from './denial-words.ts';
 import TitleLine from './TitleLine.vue';
@@ -20,7 +20,7 @@ const number = ref<number>();
 
 async function object(): Promise<number> {
   const { voter, counts, approved_at: approvedAt = '' } = state.session ?? {};
-  const complaint = isAboutApproval ? T.notRegistered(serialShown(), approvedAt) : T.notCast(serialShown(), counts?.at ?? '—');
+  const complaint = isAboutApproval ? T.notRegistered(slipSerial(), approvedAt) : T.notCast(slipSerial(), counts?.at ?? '—');
   const body = {
     about: 'ballot',
     name: name.value.trim(),
