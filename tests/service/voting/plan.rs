@@ -392,6 +392,14 @@ fn an_edited_part_of_a_call_may_name_the_old_deadline(server: &Server) {
     let text = saved["parts"].to_string();
     assert!(text.contains(extension), "{text}");
     assert!(text.contains("2031年5月4日 至 2031年5月27日 24:00"), "{text}");
+
+    // Both dates move, and staff have typed only the new deadline.
+    let typed = saved.to_string().replace("4日 至 2031年5月27日", "4日 至 2031年5月29日");
+    let mut draft: Value = serde_json::from_str(&typed).unwrap();
+    draft["window"] = json!({ "from": "2031-05-06", "until": "2031-05-29" });
+    let saved = stage.chair.put(&notice, "\"3\"", &filled(&draft, &json!(BOARDS))).ok(200);
+    let text = saved["parts"].to_string();
+    assert!(text.contains("2031年5月6日 至 2031年5月29日 24:00"), "{text}");
 }
 
 /// Returns the day on which voting starts, after checking that the timeline agrees with itself.

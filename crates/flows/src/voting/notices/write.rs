@@ -246,6 +246,12 @@ pub fn update(
     notice.text.parts = change.parts;
     for part in &mut notice.text.parts {
         if let Some((before, after)) = windows
+            && before.until != after.until
+        {
+            let half_edited = describe_period(Window { until: after.until, ..before });
+            part.text = part.text.replace(&half_edited, &describe_period(after));
+        }
+        if let Some((before, after)) = windows
             && ![describe_period, describe_deadline].iter().any(|describe| {
                 describe(before) != describe(after) && part.text.contains(&describe(after))
             })
