@@ -14,12 +14,12 @@ import { STATES, TEXTS } from './words.ts';
 defineProps<{ community: string }>();
 const context = usePlace();
 
-/** The public form is available from the publication of the roll until the meeting is announced. */
+/** Opens the correction form, because the registration form would enrol this computer as the owner's phone. */
 const formLink = computed(() => {
   const poll = context.community.value?.polls.find(({ state }) =>
     ['roll_published', 'nominating', 'candidates_published'].includes(state),
   );
-  return poll && isInGroup(context.community.value) ? `/p/${poll.poll}#/claims` : undefined;
+  return poll && isInGroup(context.community.value) ? `/p/${poll.poll}#/claims/correct` : undefined;
 });
 </script>
 
