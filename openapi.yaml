@@ -26692,7 +26692,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "403":
-          description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from `POST …/public/claims/{number}/move`."
+          description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
           headers:
             Yepiao-Request:
               schema:
@@ -26730,7 +26730,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from `POST …/public/claims/{number}/move`."
+          description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
           headers:
             Yepiao-Request:
               schema:
@@ -48247,7 +48247,7 @@ components:
           type: string
           description: |-
             The six digits for the handwritten note. They can move the registration, so they are missing
-            once it is confirmed.
+            once it takes no more photos.
         name:
           type: string
           description: The name as it was entered. Empty once erased.
@@ -52074,7 +52074,8 @@ components:
       type: object
       description: |-
         The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
-        has two approvals. A registration that is later withdrawn or retaken drops out.
+        has two approvals. A registration that is later withdrawn or retaken drops out, and hers is
+        waiting again if it moves to another phone.
       required:
       - approved
       - waiting

@@ -17842,7 +17842,7 @@ export interface components {
             checks: components["schemas"]["AdvanceCheck"][];
             /**
              * @description The six digits for the handwritten note. They can move the registration, so they are missing
-             *     once it is confirmed.
+             *     once it takes no more photos.
              */
             code?: string;
             /** @description The name as it was entered. Empty once erased. */
@@ -20024,7 +20024,8 @@ export interface components {
         };
         /**
          * @description The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
-         *     has two approvals. A registration that is later withdrawn or retaken drops out.
+         *     has two approvals. A registration that is later withdrawn or retaken drops out, and hers is
+         *     waiting again if it moves to another phone.
          */
         RegistrationCounts: {
             /** Format: int64 */
@@ -41310,7 +41311,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from `POST …/public/claims/{number}/move`. */
+            /** @description - [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. */
             403: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41350,7 +41351,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` in `Yepiao-Secret`. A new phone gets one from `POST …/public/claims/{number}/move`. */
+            /** @description - [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */

@@ -160,9 +160,10 @@ fn the_public_counts_follow_revoked_approvals(server: &Server) {
 
 fn an_owner_who_was_only_put_on_the_roll_counts_as_waiting(server: &Server) {
     let vote = PhoneVote::new(server, 2);
-    let registration = vote.register_with_photo(&owner(2));
-    let unit = json!({ "use": "residential", "area_centi_m2": 8000, "area_basis": "register" });
-    let change = json!({ "becomes": "new_unit", "unit": unit });
+    let buyer = json!({ "unit": owner(0)["unit"], "name": "赵买家" });
+    let registration = vote.register_with_photo(&buyer);
+    // The chair printed this flat's slip, so she cannot approve the photo.
+    let change = json!({ "becomes": "replaces" });
     registration.decide(&vote.open.poll.chair, "confirm", &change).ok(200);
 
     let counts = server.get(&vote.open.path("registrations")).ok(200);
