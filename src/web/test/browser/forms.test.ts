@@ -1,7 +1,7 @@
 /** Owners register and stand for election on a service without SMS. */
 import { inspect, sitDown, type Clerk } from './desk.ts';
 import { expect, test } from './fixtures.ts';
-import { acceptForms, sendForm, sendRegistration, type Sender } from './forms.ts';
+import { acceptForms, choosePicture, fillSender, pressMain, sendForm, type Sender } from './forms.ts';
 import type { Person } from './program.ts';
 import { axeViolations, shoot } from './site.ts';
 import { FORM, HELPER, OWNERS, Stage } from './stage.ts';
@@ -51,11 +51,16 @@ test('owners register and stand for election without SMS', async ({ browser, pro
     await openNewTab('#/claims');
     await phone.getByText('身份证原件').waitFor();
     await inspectPhone('register');
-    const number = await sendRegistration(phone, { ...toSender('501', '吴新来'), phone: '13904317788' });
+    await pressMain(phone);
+    // This poll hires the property company, so it takes no ID photos.
+    await fillSender(phone, { ...toSender('501', '吴新来'), phone: '13904317788' });
+    await choosePicture(phone, '刚买或继承的，加拍证明');
+    await phone.getByText('第 1 张证明已收到').waitFor();
     await inspectPhone('registered');
 
     await openNewTab('#/claims/find');
-    await phone.getByRole('button', { name: number }).click();
+    await phone.getByRole('button', { name: '查看回执' }).click();
+    await phone.getByRole('button', { name: '删除 1' }).waitFor();
     await phone.getByText('撤回或移除').click();
     await phone.getByRole('button', { name: '撤回登记' }).press('Enter');
     await phone.getByRole('button', { name: '确定撤回' }).press('Enter');

@@ -78,23 +78,9 @@ export async function acceptForms(reviewer: Page, count: number): Promise<void> 
 }
 
 /** Gives a file input a picture. */
-export async function choosePicture(phone: Page, label: string | RegExp): Promise<void> {
+export async function choosePicture(phone: Page, label: string): Promise<void> {
   const buffer = await phone.screenshot({ clip: { x: 0, y: 0, width: 320, height: 200 } });
   await phone.getByLabel(label, { exact: true }).setInputFiles({ name: 'photo.png', mimeType: 'image/png', buffer });
-}
-
-/** Registers an owner with a photo of their ID and one of their deed, starting on 业主登记. Returns the receipt's number. */
-export async function sendRegistration(phone: Page, sender: Sender & { readonly phone: string }): Promise<string> {
-  await phone.getByRole('button', { name: '开始登记' }).click();
-  await fillSender(phone, sender);
-  await choosePicture(phone, '写好了，拍照');
-
-  await choosePicture(phone, /加拍证明|房产证/);
-  await phone.getByText('证明已收到').waitFor();
-  await phone.getByLabel('我同意用这张照片').check();
-  await pressMain(phone);
-  await waitForStep(phone, '登记收到了');
-  return readReceiptNumber(phone);
 }
 
 export function countHeldPhotos(phone: Page): Promise<number> {

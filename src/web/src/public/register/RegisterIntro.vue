@@ -63,7 +63,8 @@ useHead(() => ({}));
         <span v-if="time" class="keep date">{{ t(time) }}</span>
       </p>
       <FocusedHeading>
-        {{ t(TEXTS.once) }}<br />{{ t(TEXTS.thenVote) }}
+        <span>{{ t(TEXTS.once) }}</span>
+        <span>{{ t(TEXTS.thenVote) }}</span>
       </FocusedHeading>
       <p v-if="offer.gives_links">{{ t(TEXTS.fromAnywhere) }}</p>
     </div>
