@@ -73,7 +73,8 @@ for (const engine of [WEBKIT, FIREFOX]) {
 
     test('owners register and stand for election', async ({ startProgram }) => {
       const program = await startProgram({ options: ['--test-without', 'sms'] });
-      const { stage } = await startPoll(program);
+      // A poll about the property company would take no ID photos.
+      const stage = await Stage.new(program, [], AGENDA.slice(0, 1));
       await stage.says(HELPER);
       await stage.publishRoll();
 
