@@ -1,5 +1,5 @@
 /** What has to be said beside a result, in the words of `yepiao verify`: a paragraph each. */
-import { IDENTIFICATIONS } from '../audit/record/rules.ts';
+import { IDENTIFICATIONS } from '../audit/record/identification.ts';
 import { lessOf, type Weight } from '../audit/outcome/weight.ts';
 import { said, shown, type Said } from '../audit/said.ts';
 import { KEYS } from '../public/items/words.ts';

@@ -11,7 +11,7 @@ import { equals, plus, readWeight, sumOf, writeWeight, ZERO, type Weight } from 
 import { said, type Said } from '../said.ts';
 import { hasApprovals, namesApprovers, needsApprovals, NO_APPROVALS, supportsLevel, type Approvals } from './approvals.ts';
 import { counting, type History } from './log.ts';
-import { IDENTIFICATIONS, type Identification } from './rules.ts';
+import { IDENTIFICATIONS, type Identification } from './identification.ts';
 import { isPlainName } from './text.ts';
 
 /** 网上: the voter's own device. 纸质: an envelope. 协助: a ballot made on another's device with somebody's help. */

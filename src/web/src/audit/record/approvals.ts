@@ -1,7 +1,7 @@
 /** How a voter's registration was approved, and where their ballot link came from (protocol.md section 22). */
 import type { Reader } from '../../crypto/json.ts';
 import { oneOf, wholeNumber } from '../json.ts';
-import type { Identification } from './rules.ts';
+import type { Identification } from './identification.ts';
 
 const METHODS = ['in_person', 'video', 'call', 'photo'] as const;
 /** Follows the name of an approver who checked the voter before the session. */

@@ -13,7 +13,8 @@ import { sentenceOf, type ItemResult } from './decide.ts';
 import { counting, type History } from './log.ts';
 import type { Opening } from './opening.ts';
 import type { RollTotals } from './roll.ts';
-import type { Identification, Rules } from './rules.ts';
+import type { Identification } from './identification.ts';
+import type { Rules } from './rules.ts';
 
 /** An item as the second tally has it; no sentences where no side leads that could be followed. */
 export interface SecondItem {

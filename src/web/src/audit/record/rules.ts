@@ -9,10 +9,7 @@ import { said, shown, type Said } from '../said.ts';
 import type { Ranking } from '../outcome/committee.ts';
 import { FORMATIONS, MAX_SEATS, type Formation } from '../outcome/formation.ts';
 import type { BlankRule } from '../outcome/turnout.ts';
-
-/** What proves a voter, next to the slip. */
-export const IDENTIFICATIONS = ['sms', 'witness', 'official', 'digits', 'photo', 'two_witnesses'] as const;
-export type Identification = (typeof IDENTIFICATIONS)[number];
+import { IDENTIFICATIONS, type Identification } from './identification.ts';
 
 /** The values that an audit asks for. */
 export interface Rules {

@@ -1,6 +1,6 @@
 /** Says how the voters were identified. The result page and the verifier use the same words. */
 import type { components } from '../../api/types.ts';
-import type { Identification } from '../../audit/record/rules.ts';
+import type { Identification } from '../../audit/record/identification.ts';
 import { count } from '../../base/figures.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
