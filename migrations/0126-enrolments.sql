@@ -18,7 +18,7 @@ CREATE INDEX check_requests_by_claim ON check_requests (claim_id);
 
 -- Each approval of a registration is one check.
 ALTER TABLE identity_checks ADD COLUMN claim_id TEXT;
-ALTER TABLE identity_checks ADD COLUMN method TEXT NOT NULL DEFAULT 'in_person' CHECK (method IN ('in_person', 'video', 'call', 'photo'));
+ALTER TABLE identity_checks ADD COLUMN method TEXT NOT NULL CHECK (method IN ('in_person', 'video', 'call', 'photo')) DEFAULT 'in_person';
 -- How often its registration has moved to another phone since the check.
 ALTER TABLE identity_checks ADD COLUMN moves BIGINT NOT NULL DEFAULT 0;
 
