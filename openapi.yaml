@@ -38429,6 +38429,11 @@ components:
         hindrance:
           type: string
           description: The error code that using the check would return. Missing if it opens the ballot.
+        is_later:
+          type: boolean
+          description: |-
+            Whether another poll ends before this one opens. Its hindrance then does not yet affect a
+            registration's stage.
         poll:
           type: string
           description: The poll's id.
@@ -40336,14 +40341,17 @@ components:
         is_photo_enough:
           type: boolean
           description: |-
-            Whether approving the photo lets the owner vote. It does not if she has no slip, or if a
-            running poll accepts no photos.
+            Whether approving the photo lets the owner vote. It does not if she has no slip, or if the
+            next poll accepts no photos.
         is_repeat:
           type: boolean
           description: Whether another phone is enrolled for this owner.
         live_approvals:
           type: integer
           minimum: 0
+        live_barred:
+          $ref: "#/components/schemas/Words"
+          description: Why you may not do the live check that it is waiting for.
         number_to_call:
           type: string
           description: The only number on which a call counts as a live check. If it is missing, use video.

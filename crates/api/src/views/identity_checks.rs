@@ -35,15 +35,20 @@ struct CheckedBallot {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     advice: Option<BilingualText>,
+    /// Whether another poll ends before this one opens. Its hindrance then does not yet affect a
+    /// registration's stage.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_later: bool,
 }
 
 impl From<BallotAccess> for CheckedBallot {
-    fn from(BallotAccess { poll, hindrance }: BallotAccess) -> Self {
+    fn from(BallotAccess { poll, hindrance, is_later }: BallotAccess) -> Self {
         let advice = hindrance.map(|refusal| refusal.describe().text.into());
         Self {
             poll: poll.into(),
             hindrance: hindrance.map(|refusal| refusal.describe().code),
             advice,
+            is_later,
         }
     }
 }

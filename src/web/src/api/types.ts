@@ -12635,6 +12635,11 @@ export interface components {
             advice?: components["schemas"]["Words"];
             /** @description The error code that using the check would return. Missing if it opens the ballot. */
             hindrance?: string;
+            /**
+             * @description Whether another poll ends before this one opens. Its hindrance then does not yet affect a
+             *     registration's stage.
+             */
+            is_later?: boolean;
             /** @description The poll's id. */
             poll: string;
         };
@@ -13640,13 +13645,15 @@ export interface components {
             /** @description The photo with which that phone was enrolled. */
             earlier_photo?: components["schemas"]["KeptFile"];
             /**
-             * @description Whether approving the photo lets the owner vote. It does not if she has no slip, or if a
-             *     running poll accepts no photos.
+             * @description Whether approving the photo lets the owner vote. It does not if she has no slip, or if the
+             *     next poll accepts no photos.
              */
             is_photo_enough: boolean;
             /** @description Whether another phone is enrolled for this owner. */
             is_repeat: boolean;
             live_approvals: number;
+            /** @description Why you may not do the live check that it is waiting for. */
+            live_barred?: components["schemas"]["Words"];
             /** @description The only number on which a call counts as a live check. If it is missing, use video. */
             number_to_call?: string;
             /** @description The ID card with the note. Download it like the claim's files. */

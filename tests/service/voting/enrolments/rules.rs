@@ -50,6 +50,34 @@ fn a_poll_about_the_property_company_accepts_no_photos_and_no_calls(server: &Ser
     vote.open.request_links(&vote.enrol_without_slip(&owner(1))).ok(200);
 }
 
+fn a_later_poll_about_the_company_does_not_hold_up_the_open_one(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let Announced { chair, community, waited, .. } = &vote.open.poll;
+    let versions = chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200);
+    let body = json!({ "title": "第二次会议", "items": [matter("是否续聘绿园物业")] });
+    let chair = server.sign_in(&chair.login, PASSWORD);
+    let later = Announced { waited: *waited, ..Announced::draft(chair, community.clone(), &body) };
+    later.step("publish-roll", &json!({ "roll_version": versions["items"][0]["id"] }));
+
+    let registration = vote.register_with_photo(&owner(0));
+    assert_eq!(registration.look(&vote.member).ok(200)["enrolment"]["is_photo_enough"], true);
+    registration.approve(&vote.member).ok(200);
+    assert_eq!(registration.read_stage(), "enrolled");
+    vote.scan(0, &registration).ok(200);
+
+    let ballots = registration.read()["enrolment"]["own"]["checks"][0]["ballots"].take();
+    let barred = ballots.as_array().unwrap().iter().find(|one| one["poll"] == later.poll).unwrap();
+    assert_eq!(barred["hindrance"], "check_method_barred");
+    assert_eq!(barred["is_later"], true);
+}
+
+fn staff_learn_before_the_call_that_they_may_not_check_an_owner(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let absent = vote.register(&owner(0), "no_slip");
+    let is_barred = |staff| absent.look(staff).ok(200)["enrolment"]["live_barred"].is_object();
+    assert_eq!([&vote.open.poll.chair, &vote.member].map(is_barred), [true, false]);
+}
+
 /// These were the default rules of the polls that earlier releases announced.
 fn rules_can_forbid_photos_and_links(server: &Server) {
     let levels = json!({
@@ -118,6 +146,8 @@ fn links_are_given_only_while_voting_is_open(server: &Server) {
 }
 
 stories!(
+    a_later_poll_about_the_company_does_not_hold_up_the_open_one,
+    staff_learn_before_the_call_that_they_may_not_check_an_owner,
     a_poll_about_the_property_company_accepts_no_photos_and_no_calls,
     rules_can_forbid_photos_and_links,
     a_poll_with_a_credential_authority_has_no_links_to_give,

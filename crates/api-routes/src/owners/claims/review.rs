@@ -127,8 +127,8 @@ struct EnrolmentDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     code: Option<Zeroizing<String>>,
-    /// Whether approving the photo lets the owner vote. It does not if she has no slip, or if a
-    /// running poll accepts no photos.
+    /// Whether approving the photo lets the owner vote. It does not if she has no slip, or if the
+    /// next poll accepts no photos.
     is_photo_enough: bool,
     /// Whether another phone is enrolled for this owner.
     is_repeat: bool,
@@ -140,6 +140,10 @@ struct EnrolmentDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     number_to_call: Option<Zeroizing<String>>,
+    /// Why you may not do the live check that it is waiting for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    live_barred: Option<BilingualText>,
     live_approvals: usize,
     /// Its approvals, newest first.
     checks: Vec<AdvanceCheck>,
@@ -155,6 +159,7 @@ impl EnrolmentDetails {
             stage: standing.stage().into(),
             photo: photo.filter(|_| hidden.is_none()).map(StoredFile::from),
             photo_hidden: hidden.map(|refusal| refusal.describe().text.into()),
+            live_barred: review.live_refusal.map(|refusal| refusal.describe().text.into()),
             code: review.code,
             is_photo_enough: review.is_photo_enough,
             is_repeat: review.is_repeat,

@@ -145,7 +145,7 @@ impl EnrolmentState {
             let code = person.and_then(|person| person.code.clone());
             let can_change = claim.state == ClaimStatus::Open || claims::can_reopen(ctx, claim)?;
             state.own = Some(OwnEnrolment {
-                name: person.map(|person| person.name.clone()).unwrap_or_default(),
+                name: person.map_or_default(|person| person.name.clone()),
                 code: code.filter(|_| can_change),
                 opens_home: own::find_check_for_home(ctx, &standing)?.is_ok(),
                 checks: standing.checks.into_iter().map(AdvanceCheck::from).collect(),

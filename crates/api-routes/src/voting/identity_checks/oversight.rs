@@ -62,7 +62,7 @@ impl ListRow for Check {
     fn state(&self) -> &str {
         if self.state != CheckState::Valid {
             "ended"
-        } else if self.ballots.iter().any(|ballot| ballot.hindrance.is_some()) {
+        } else if self.ballots.iter().any(|ballot| !ballot.is_later && ballot.hindrance.is_some()) {
             "hindered"
         } else {
             "valid"

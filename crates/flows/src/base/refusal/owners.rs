@@ -203,8 +203,8 @@ refusal_table! {
         403,
         "photo_not_in_queue",
         [
-            "这张照片已经核对过，只有监督人员能再看",
-            "This photo has been reviewed, so only a supervisor can see it now"
+            "这张照片已经核对过，不再显示",
+            "This photo has been reviewed, so it is no longer shown"
         ]
     ),
     ChairPrintsSlips => (

@@ -44,6 +44,8 @@ pub enum CheckState {
 pub struct BallotAccess {
     pub poll: PollId,
     pub hindrance: Option<Refusal>,
+    /// Whether another poll ends before this one opens.
+    pub is_later: bool,
 }
 
 pub struct Check {

@@ -137,15 +137,21 @@ pub fn add_to_checks(
         return Ok(());
     }
 
-    for poll in list_running_polls(ctx, community)? {
-        if check_offer::accepts_checks(ctx, &poll)? {
-            add_poll(ctx, &poll, checks)?;
+    let running = list_running_polls(ctx, community)?;
+    for poll in &running {
+        if check_offer::accepts_checks(ctx, poll)? {
+            add_poll(ctx, poll, check_offer::is_later(poll, &running), checks)?;
         }
     }
     Ok(())
 }
 
-fn add_poll(ctx: &mut Context<'_>, poll: &Poll, checks: &mut [Check]) -> Result<()> {
+fn add_poll(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    is_later: bool,
+    checks: &mut [Check],
+) -> Result<()> {
     let owners: Vec<&Owner> =
         checks.iter().filter(|check| check.is_valid()).map(|check| &check.owner).collect();
     let votes = Votes::load(ctx, poll, &owners)?;
@@ -162,7 +168,7 @@ fn add_poll(ctx: &mut Context<'_>, poll: &Poll, checks: &mut [Check]) -> Result<
         for vote in own_votes {
             hindrance = hindrance.or(vote.find_hindrance(ctx, &mut rules, check)?);
         }
-        check.ballots.push(BallotAccess { poll: poll.row.id.clone(), hindrance });
+        check.ballots.push(BallotAccess { poll: poll.row.id.clone(), hindrance, is_later });
     }
     Ok(())
 }

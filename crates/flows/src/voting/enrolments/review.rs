@@ -151,6 +151,8 @@ pub struct EnrolmentReview {
     pub is_repeat: bool,
     /// The number on the roll, while the registration is waiting for a live check.
     pub number_to_call: Option<Zeroizing<String>>,
+    /// Why the caller may not do that live check.
+    pub live_refusal: Option<Refusal>,
 }
 
 /// Returns everything about a claim. The access is recorded in the audit log.
@@ -177,6 +179,7 @@ pub fn look(
         earlier_photo: None,
         is_repeat: false,
         number_to_call: None,
+        live_refusal: None,
     };
 
     if let Some(identity) = claims::find_identity(ctx, claim)?
@@ -187,20 +190,22 @@ pub fn look(
         if shows_photo {
             review.earlier_photo = find_earlier_photo(ctx, claim, &owner)?;
         }
-        if review.standing.stage() == Stage::NeedsLiveCheck
-            && is_accepted(ctx, access, Method::Call)?
-        {
-            let number = rolls::find_number_to_call(ctx, access.community(), &owner.holder);
-            review.number_to_call = number?;
+        if review.standing.stage() == Stage::NeedsLiveCheck {
+            review.live_refusal = list_hindrances(ctx, access, &[&owner])?.pop().flatten();
+            if is_accepted(ctx, access, Method::Call)? {
+                let number = rolls::find_number_to_call(ctx, access.community(), &owner.holder);
+                review.number_to_call = number?;
+            }
         }
     }
     Ok((details, review))
 }
 
-/// Whether every running poll accepts this method.
+/// Whether the polls that come next accept this method.
 fn is_accepted(ctx: &mut Context<'_>, access: &CommunityAccess, method: Method) -> Result<bool> {
     let polls = check_offer::list_running_polls(ctx, access.community())?;
-    Ok(polls.iter().all(|poll| check_offer::accepts_method(poll, method)))
+    let mut next = polls.iter().filter(|poll| !check_offer::is_later(poll, &polls));
+    Ok(next.all(|poll| check_offer::accepts_method(poll, method)))
 }
 
 /// Returns a claim's document, its photo or the owner's earlier photo. The access is logged.

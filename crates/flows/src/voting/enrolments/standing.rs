@@ -32,11 +32,11 @@ pub struct Standing {
 }
 
 fn is_hindered_by(check: &Check, refusal: Refusal) -> bool {
-    check.ballots.iter().any(|ballot| ballot.hindrance == Some(refusal))
+    check.ballots.iter().any(|ballot| !ballot.is_later && ballot.hindrance == Some(refusal))
 }
 
 impl Standing {
-    /// Lists the approvals that count in every running poll. Whether the owner has a vote there is
+    /// Lists the approvals that count in the polls that come next. Whether the owner has a vote there is
     /// another matter, which a further approval would not change.
     fn list_usable(&self) -> impl Iterator<Item = &Check> {
         self.checks.iter().filter(|check| {

@@ -5,7 +5,7 @@ import type { Schema } from '../../query.ts';
 
 /** Explains why a valid check does not open the owner's ballot, if it does not. */
 export const findHindrance = (check: Schema<'AdvanceCheck'> | undefined): Bilingual | undefined =>
-  check?.ballots?.find(({ hindrance }) => hindrance)?.advice;
+  check?.ballots?.find((ballot) => ballot.hindrance && !ballot.is_later)?.advice;
 
 export function describeCheckState(check: Schema<'AdvanceCheck'>): Bilingual {
   const hindrance = findHindrance(check);
