@@ -19,7 +19,7 @@ import type { Outcome } from './queue.ts';
 import { useShown } from './shown.ts';
 import { PHOTO_TEXTS, TEXTS } from './words.ts';
 
-const { community, claim, isQueued } = defineProps<{
+const { community, claim, isQueued, mayChangeRoll } = defineProps<{
   community: string;
   claim: Claim;
   /** Whether the page's copy of the queue has it waiting for review. */
@@ -72,6 +72,12 @@ const question = computed<Bilingual>(() => {
   return work.value === 'record' ? TEXTS.registrationOf(flat, name) : TEXTS.isOwner(flat, name);
 });
 
+const showsRecord = computed<boolean>(() => {
+  if (work.value === 'live') return details.value?.claim.state !== 'open';
+  return work.value === 'roll' ? !mayChangeRoll && !details.value?.enrolment : work.value === 'record';
+});
+const isRejected = computed<boolean>(() => details.value?.claim.state === 'rejected');
+
 const wasChangedElsewhere = ref(false);
 async function reloadAfterConflict(): Promise<void> {
   await claimQuery.again();
@@ -109,6 +115,11 @@ onMounted(() => heading.value?.focus({ preventScroll: true }));
         </b>
         {{ t(looked.value.enrolment.photo_hidden) }}
       </p>
+      <p v-if="work === 'roll' && isRejected" class="panel warn">{{ t(PHOTO_TEXTS.wasRejected(undefined)) }}</p>
+      <p v-if="work === 'photo' && looked.value.enrolment?.is_repeat" class="note warn">
+        <AppIcon :icon="Smartphone" />
+        {{ t(looked.value.enrolment.earlier_photo ? PHOTO_TEXTS.comparePhotos : PHOTO_TEXTS.repeat) }}
+      </p>
       <ClaimFacts v-if="work !== 'photo'" :community="community" :details="looked.value" :work="work" />
 
       <div class="claim-sides">
@@ -127,10 +138,8 @@ onMounted(() => heading.value?.focus({ preventScroll: true }));
         <div v-if="work === 'photo'" class="expected">
           <h3>{{ t(PHOTO_TEXTS.expected) }}</h3>
           <ClaimFacts :community="community" :details="looked.value" :work="work" />
-          <p class="note" :class="{ warn: looked.value.enrolment?.is_repeat }">
-            <AppIcon :icon="Smartphone" />
-            <span v-if="looked.value.enrolment?.earlier_photo">{{ t(PHOTO_TEXTS.comparePhotos) }}</span>
-            <span v-else>{{ t(looked.value.enrolment?.is_repeat ? PHOTO_TEXTS.repeat : PHOTO_TEXTS.onlyPhone) }}</span>
+          <p v-if="!looked.value.enrolment?.is_repeat" class="note">
+            <AppIcon :icon="Smartphone" />{{ t(PHOTO_TEXTS.onlyPhone) }}
           </p>
         </div>
         <DecisionForm
@@ -152,8 +161,9 @@ onMounted(() => heading.value?.focus({ preventScroll: true }));
           @rejected="$emit('decided', 'rejected')"
           @stale="reloadAfterConflict"
         />
+        <!-- An approval that still needs a live check can be undone too. -->
         <ClaimRecord
-          v-else
+          v-if="showsRecord"
           :community="community"
           :details="looked.value"
           :version="looked.version"

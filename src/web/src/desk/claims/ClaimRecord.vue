@@ -21,7 +21,12 @@ const { details, mayChangeRoll } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 
 const reason = computed(() => listRejections(details).find(({ value }) => value === details.claim.reason)?.name);
-const canUndo = computed<boolean>(() => (details.can_undo ? mayChangeRoll : details.enrolment?.stage === 'enrolled'));
+const isWaiting = computed<boolean>(() => details.enrolment?.stage === 'needs_live_check');
+const canUndo = computed<boolean>(() => {
+  const { enrolment, can_undo: hasChangedRoll } = details;
+  if (hasChangedRoll) return mayChangeRoll;
+  return enrolment?.stage === 'enrolled' || (isWaiting.value && !enrolment?.live_barred);
+});
 
 const isUndoing = ref(false);
 function finishUndoing(): void {
@@ -32,7 +37,7 @@ function finishUndoing(): void {
 
 <template>
   <div>
-    <p>
+    <p v-if="!isWaiting">
       <strong>
         {{ t(details.enrolment?.stage === 'needs_photo' ? TEXTS.needsPhoto : STATES[details.claim.state]) }}
       </strong>
@@ -46,7 +51,7 @@ function finishUndoing(): void {
       {{ t(TEXTS.answered) }}
       <span class="text" lang="zh-CN">{{ details.claimant.answer }}</span>
     </p>
-    <ul v-if="details.enrolment?.checks.length" class="lines">
+    <ul v-if="!isWaiting && details.enrolment?.checks.length" class="lines">
       <li v-for="check in details.enrolment.checks" :key="check.id">
         {{ check.witness }} · {{ t(METHODS[check.method]) }} · {{ t(describeCheckState(check)) }}
       </li>

@@ -86,6 +86,7 @@ onMounted(() => field.value?.focus({ preventScroll: true }));
     </ul>
 
     <p v-if="hasConfirmed" class="panel good" role="status">{{ t(LIVE_TEXTS.askColleague) }}</p>
+    <p v-else-if="enrolment.live_barred" class="panel">{{ t(enrolment.live_barred) }}</p>
     <template v-else>
       <p v-if="enrolment.number_to_call" class="note">
         <AppIcon :icon="Phone" />
