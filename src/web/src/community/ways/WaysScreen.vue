@@ -35,7 +35,7 @@ const AWAY: Topic = {
   ways: ['sms', 'post', 'proxy'],
   intro: bilingualIf(
     hasSms,
-    bilingual('这次投票只认名册上原来的手机号。', 'This poll uses the phone number that was on the roll.'),
+    bilingual('验证码只发到名册上原来的手机号。', 'Codes go only to the number that was on the roll.'),
     bilingual('留下电话，工作人员会联系您。', 'Leave your number, and staff will call you.'),
   ),
   inLists: [
@@ -81,8 +81,8 @@ const SLIP: Topic = {
 };
 const TEXTS = {
   withoutSlip: bilingual(
-    '登记以后，请两位工作人员视频核对，没有通知单也能用手机投票。',
-    'If you register and two staff members check you by video, you can vote by phone without a slip.',
+    '没有通知单也能用手机投票：登记以后点“拿不到通知单？”，请两位工作人员视频核对。',
+    'You can vote by phone without a slip. Register, tap “Cannot get your slip?”, and let two staff members check you by video.',
   ),
   register: bilingual('去登记', 'Register'),
   polls: bilingual('业主大会投票', 'Polls of the owners’ assembly'),

@@ -24,6 +24,10 @@ const RENEW_BEFORE_MS = 120_000;
 const TEXTS = {
   heading: bilingual('请工作人员核对', 'Ask staff to check your ID'),
   how: bilingual('见面或通话时，打开这一页。', 'Open this page when you meet staff or are on a call with them.'),
+  byVideo: bilingual(
+    '不用到场，可以约工作人员视频。通话时，打开这一页。',
+    'You need not come in person. Arrange a video call with staff, and open this page during it.',
+  ),
   hasSlip: bilingual('我能拿到通知单', 'I can get my slip after all'),
   toPhoto: bilingual('改成拍照登记', 'Register with a photo instead'),
 };
@@ -52,7 +56,7 @@ const hindrance = computed(() => checks.value.map(findHindrance).find(Boolean));
     <FocusedHeading :key="enrolment.way">{{ t(TEXTS.heading) }}</FocusedHeading>
     <OwnerLine :registration="registration" />
     <p v-if="hindrance" class="panel warn small">{{ t(hindrance) }}</p>
-    <p class="small">{{ t(TEXTS.how) }}</p>
+    <p class="small">{{ t(hasNoSlip ? TEXTS.byVideo : TEXTS.how) }}</p>
     <p v-if="hasNoSlip" class="panel good small" role="status">
       <b>{{ t(describeCount(enrolment.live_approvals)) }}</b>
     </p>

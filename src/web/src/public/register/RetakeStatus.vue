@@ -36,9 +36,13 @@ const PHOTO_REASONS: typeof REASONS = {
 const describeNote = (code: string): Bilingual => bilingual(`还用原来那张纸条：${code}`, `Use the same note: ${code}`);
 
 const claim = computed(() => registration.claim);
-const code = computed(() => registration.enrolment.own?.code);
-const reason = computed(() => claim.value.reason && (PHOTO_REASONS[claim.value.reason] ?? REASONS[claim.value.reason]));
 const isUnreadable = computed(() => claim.value.reason === 'unreadable');
+/** Staff reply in words only if the roll lacks this flat or name, which neither a new photo nor a live check mends. */
+const isMistaken = computed(
+  () => Boolean(claim.value.answer) && !isUnreadable.value && claim.value.reason !== 'not_proven',
+);
+const code = computed(() => (isMistaken.value ? undefined : registration.enrolment.own?.code));
+const reason = computed(() => claim.value.reason && (PHOTO_REASONS[claim.value.reason] ?? REASONS[claim.value.reason]));
 const canRetake = computed(
   () => registry.offer.takes_photos && registration.enrolment.has_photo && Boolean(code.value),
 );
@@ -76,10 +80,10 @@ const liveWay = computed(() => (registration.enrolment.way === 'no_slip' ? 'no_s
         <AppIcon :icon="PenLine" />{{ t(describeNote(groupCode(code).replace(' ', '\u00a0'))) }}
       </li>
     </ul>
-    <ProofPart v-if="reason && !isUnreadable" :registry="registry" :registration="registration" />
+    <ProofPart v-if="reason && code && !isUnreadable" :registry="registry" :registration="registration" />
     <div v-if="reason" class="register-others">
       <GoRow v-if="canRetake" :icon="Video" :label="SHARED_TEXTS.toLive" @click="$emit('way', liveWay)" />
-      <GoRow v-if="!isUnreadable" :icon="PenLine" :label="TEXTS.wrongDetails" @click="$emit('restart')" />
+      <GoRow v-if="code" :icon="PenLine" :label="TEXTS.wrongDetails" @click="$emit('restart')" />
       <GoRow
         v-if="registry.poll"
         :icon="MessageSquare"
