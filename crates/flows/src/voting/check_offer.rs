@@ -127,11 +127,26 @@ pub(crate) fn list_running_polls(
     Ok(running)
 }
 
+/// Lists the running polls that accept checks.
+pub(crate) fn list_accepting_polls(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Vec<Poll>> {
+    let mut accepting = Vec::new();
+    for poll in list_running_polls(ctx, community)? {
+        if accepts_checks(ctx, &poll)? {
+            accepting.push(poll);
+        }
+    }
+    Ok(accepting)
+}
+
 /// Whether voting in this poll begins only after another running poll has ended. Until then, an owner
 /// must not be told that her approval does not count.
 pub(crate) fn is_later(poll: &Poll, running: &[Poll]) -> bool {
     let opens = poll.announcement().map_or(Timestamp::MAX, |meeting| meeting.opens);
-    running.iter().any(|other| other.ends_at().is_some_and(|end| end <= opens))
+    poll.phase() < Phase::Open
+        && running.iter().any(|other| other.ends_at().is_some_and(|end| end <= opens))
 }
 
 /// Returns the id of the poll whose rules apply to a check by the caller.
@@ -139,20 +154,14 @@ pub fn find_governing_poll(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
 ) -> Result<Option<PollId>> {
-    let running = list_running_polls(ctx, access.community())?;
-    let mut accepting = Vec::new();
-    let mut appointed = None;
-    for poll in &running {
-        if accepts_checks(ctx, poll)? {
-            accepting.push(poll);
-            if access.is_appointed(ctx, &poll.row.id, &[Role::Teller, Role::Canvasser])? {
-                appointed = Some(poll);
-            }
+    let polls = list_accepting_polls(ctx, access.community())?;
+    let mut governing = polls.iter().min_by_key(|poll| is_later(poll, &polls));
+    for poll in &polls {
+        if access.is_appointed(ctx, &poll.row.id, &[Role::Teller, Role::Canvasser])? {
+            governing = Some(poll);
         }
     }
-
-    let next = accepting.into_iter().min_by_key(|poll| is_later(poll, &running));
-    Ok(appointed.or(next).map(|poll| poll.row.id.clone()))
+    Ok(governing.map(|poll| poll.row.id.clone()))
 }
 
 /// Describes the poll that is closest to voting, or else the community's own witnesses.

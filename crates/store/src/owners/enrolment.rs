@@ -83,7 +83,7 @@ pub struct Unfinished {
 }
 
 /// Lists the registrations that began in a period and were unfinished at its end: those without a slip
-/// that lacked two live approvals, and those that had only put the owner on the roll.
+/// that lacked two live approvals, and confirmed ones that had no approval, or had lost it.
 pub fn list_unfinished(
     conn: &mut Connection,
     community: &CommunityId,
@@ -92,12 +92,13 @@ pub fn list_unfinished(
 ) -> Result<Vec<Unfinished>> {
     let checks = identity_checks::table
         .filter(identity_checks::claim_id.eq(enrolments::id.nullable()))
-        .filter(identity_checks::checked_at.le(until));
-    let is_only_listed = enrolments::decided_at.le(until).and(not(exists(checks)));
+        .filter(identity_checks::checked_at.le(until))
+        .filter(identity_checks::ended_at.is_null().or(identity_checks::ended_at.gt(until)));
+    let lacks_approval = enrolments::decided_at.le(until).and(not(exists(checks)));
     let rows = enrolments::table
         .filter(enrolments::community_id.eq(community))
         .filter(enrolments::way.is_not_null())
-        .filter(enrolments::way.eq(Way::NoSlip).or(is_only_listed))
+        .filter(enrolments::way.eq(Way::NoSlip).or(lacks_approval))
         .filter(enrolments::state.eq_any([ClaimStatus::Open, ClaimStatus::Confirmed]))
         .filter(enrolments::created_at.gt(from))
         .filter(enrolments::created_at.le(until));

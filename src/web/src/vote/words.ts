@@ -88,7 +88,7 @@ export const W = {
   done: said('已投票，已计入', 'Your vote is recorded'),
   at: said('时间', 'Time'),
   tracker: said('查票码', 'Tracking code'),
-  openAgain: said('不用抄写。想查这一票，到登记页再点“打开我的选票”。', 'No need to copy it: tap “Open my ballot” again to see this ballot.'),
+  openAgain: said('您没有通知单，请保存回执，以后凭它查这一票。', 'You have no slip, so save the receipt to look up this ballot later.'),
   scanAgain: said('不用抄写。想查这一票，再扫一次投票通知单就行。', 'No need to copy it: scan your slip again to see this ballot.'),
   wholeTracker: said('完整的查票码', 'Full tracking code'),
   fileAndTracker: said('回执文件和完整的查票码', 'Receipt file and full tracking code'),

@@ -150,6 +150,10 @@ fn the_public_counts_follow_revoked_approvals(server: &Server) {
     let revoke = format!("/api/v1/communities/{community}/identity-checks/revoke");
     let absent = vote.enrol_without_slip(&owner(0));
 
+    let withdrawn = vote.enrol(&owner(1));
+    vote.scan(1, &withdrawn).ok(200);
+    withdrawn.withdraw().ok(204);
+
     for (index, waiting) in [(0, 1), (1, 0)] {
         let check = absent.read()["enrolment"]["own"]["checks"][index]["id"].take();
         chair.post(&revoke, &json!({ "check": check })).ok(200);

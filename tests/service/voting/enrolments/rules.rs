@@ -76,6 +76,12 @@ fn staff_learn_before_the_call_that_they_may_not_check_an_owner(server: &Server)
     let absent = vote.register(&owner(0), "no_slip");
     let is_barred = |staff| absent.look(staff).ok(200)["enrolment"]["live_barred"].is_object();
     assert_eq!([&vote.open.poll.chair, &vote.member].map(is_barred), [true, false]);
+
+    // Nor can they take a colleague's approval away.
+    absent.approve_live(&vote.member, "video").ok(200);
+    let undo = json!({ "reason": "other_holder", "undo": true });
+    absent.decide(&vote.open.poll.chair, "reject", &undo).problem(403, "same_hand");
+    absent.decide(&vote.supervisor, "reject", &undo).ok(200);
 }
 
 /// These were the default rules of the polls that earlier releases announced.

@@ -50,9 +50,9 @@ impl ListRow for Check {
         Column(["房号", "Flat"], |check| Cell::Text(check.owner.unit.to_string())),
         Column(["业主", "Owner"], |check| Cell::Text(masked_name(&check.owner.name, None))),
         Column(["核验人", "Checked by"], |check| Cell::text(&check.witness_name)),
-        Column(["方式", "Method"], |check| label_cell(METHOD_LABELS, check.row.method.as_str())),
         Column(["时间", "Time"], |check| Cell::Time(check.row.checked_at)),
         Column(["情况", "Status"], Self::state_cell),
+        Column(["方式", "Method"], |check| label_cell(METHOD_LABELS, check.row.method.as_str())),
     ];
 
     fn key(&self) -> Vec<String> {

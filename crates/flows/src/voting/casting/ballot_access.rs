@@ -143,6 +143,15 @@ pub fn add_to_checks(
             add_poll(ctx, poll, check_offer::is_later(poll, &running), checks)?;
         }
     }
+
+    // The earlier poll may be on paper only, or for another building.
+    for check in checks {
+        if check.ballots.iter().all(|ballot| ballot.is_later) {
+            for ballot in &mut check.ballots {
+                ballot.is_later = false;
+            }
+        }
+    }
     Ok(())
 }
 

@@ -203,7 +203,7 @@ pub fn look(
 
 /// Whether the polls that come next accept this method.
 fn is_accepted(ctx: &mut Context<'_>, access: &CommunityAccess, method: Method) -> Result<bool> {
-    let polls = check_offer::list_running_polls(ctx, access.community())?;
+    let polls = check_offer::list_accepting_polls(ctx, access.community())?;
     let mut next = polls.iter().filter(|poll| !check_offer::is_later(poll, &polls));
     Ok(next.all(|poll| check_offer::accepts_method(poll, method)))
 }
@@ -413,22 +413,24 @@ pub fn reject(
     rejection: &Rejection<'_>,
 ) -> Result<Claim> {
     let Rejection { version, reason, answer, undo } = *rejection;
-    let (standing, has_photo) = lock_claim(ctx, access, id, version)?;
+    let (standing, _) = lock_claim(ctx, access, id, version)?;
     let claim = &standing.claim;
+    let is_about_roll =
+        standing.enrolment.way.is_none() || (undo && claims::has_changed_roll(ctx, claim)?);
 
-    if standing.enrolment.way.is_none() || (undo && claims::has_changed_roll(ctx, claim)?) {
+    // Somebody who may not approve an owner must not be able to keep her from voting either.
+    if standing.enrolment.way.is_some()
+        && let Some(refusal) = find_hindrance(ctx, access, claim)?
+        && (refusal == Refusal::ReviewerBarred
+            || (!is_about_roll && is_listed(ctx, access, claim)?))
+    {
+        return Err(refusal.into());
+    }
+
+    if is_about_roll {
         let team = authorize_roll_change(ctx, access)?;
         let reject = if undo { claims::undo } else { claims::reject };
         return reject(ctx, &team, id, version, reason, answer);
-    }
-
-    // Somebody who may not approve an owner must not be able to keep her from voting either.
-    let hindrance = find_hindrance(ctx, access, claim)?;
-    let is_about_photo = has_photo && is_listed(ctx, access, claim)?;
-    if let Some(refusal) =
-        hindrance.filter(|refusal| is_about_photo || *refusal == Refusal::ReviewerBarred)
-    {
-        return Err(refusal.into());
     }
 
     if claim.state == ClaimStatus::Confirmed && (undo || standing.has_returned()) {

@@ -202,7 +202,7 @@ export const DECISION_TEXTS = {
   sendPhoneChange: bilingual('换成新号码，看下一份', 'Change the number and continue'),
   sendReject: bilingual('不通过，看下一份', 'Reject and continue'),
   final: bilingual('按了以后不能撤回。', 'This cannot be undone.'),
-  mayRetry: bilingual('业主会看到原因，可以重拍或补材料。', 'The owner will see the reason, and can send new photos.'),
+  mayRetry: bilingual('业主会看到原因，可以再提交。', 'The owner will see the reason, and can try again.'),
   undo: bilingual('撤销这个登记', 'Undo this registration'),
   undoReason: bilingual('为什么不该通过', 'Why should it have been rejected?'),
   undoEffect: bilingual(

@@ -37,10 +37,8 @@ const describeNote = (code: string): Bilingual => bilingual(`还用原来那张�
 
 const claim = computed(() => registration.claim);
 const isUnreadable = computed(() => claim.value.reason === 'unreadable');
-/** Staff reply in words only if the roll lacks this flat or name, which neither a new photo nor a live check mends. */
-const isMistaken = computed(
-  () => Boolean(claim.value.answer) && !isUnreadable.value && claim.value.reason !== 'not_proven',
-);
+/** Neither a new photo nor a live check can mend these. */
+const isMistaken = computed(() => ['unit_unknown', 'repeated', 'nothing_to_change'].includes(claim.value.reason ?? ''));
 const code = computed(() => (isMistaken.value ? undefined : registration.enrolment.own?.code));
 const reason = computed(() => claim.value.reason && (PHOTO_REASONS[claim.value.reason] ?? REASONS[claim.value.reason]));
 const canRetake = computed(
