@@ -152,7 +152,7 @@ fn the_full_record_refuses_omitted_approvals() {
     ];
     for (case, field, position, fault) in cases {
         let remove = |approvals: &mut Value| {
-            drop(approvals[position].as_object_mut().unwrap().remove(field))
+            approvals[position].as_object_mut().unwrap().remove(field);
         };
         assert_full_record_refuses(case, &forge(&world, [""; 2], remove), fault);
     }

@@ -197,7 +197,10 @@ pub(crate) fn check_permission_not_suspended(
 ) -> Result<()> {
     if matches!(
         access.permission(),
-        Permission::ImportRoll | Permission::DecideClaims | Permission::Change
+        Permission::ImportRoll
+            | Permission::ReviewClaims
+            | Permission::DecideClaims
+            | Permission::Change
     ) {
         check_not_under_recall(ctx, access)
     } else {
