@@ -67,7 +67,7 @@ pub(super) fn forge_registration(
 /// insider needs only the handwritten code to move all that to her own phone.
 fn steal_registration(run: &mut Run<'_>, room: Room, insider: Actor) -> Option<String> {
     let position = run.register_with_photo(room, Photo::Convincing)?;
-    let seen = look(run, position, insider).map(|(_, seen)| seen.body).unwrap_or_default();
+    let seen = look(run, position, insider).map_or_default(|(_, seen)| seen.body);
     while run.review_photo().is_some() {}
     move_away(run, room);
 
