@@ -3,6 +3,11 @@ import { By, Key } from 'selenium-webdriver';
 import type { Visitor } from './visitor.ts';
 
 async function identify(visitor: Visitor, flat: string, name: string): Promise<void> {
+  // The fields start with the owner of this tab's previous form.
+  for (const label of ['房号', '姓名']) {
+    await (await visitor.findField(label)).sendKeys(Key.chord(Key.CONTROL, 'a'), Key.BACK_SPACE);
+  }
+
   const field = await visitor.findField('房号');
   await field.sendKeys(flat, Key.ESCAPE);
   await visitor.fill('姓名', name);
