@@ -54,11 +54,12 @@ test('only those who supervise the count see exact areas', { tag: '@core' }, asy
     const body = { unit: { building: '3', stair: '2', room: OWNERS[0][0] }, name: OWNERS[0][1], way: 'live' };
     await program.ok('POST', `/api/v1/public/communities/${stage.community}/claims`, { body });
 
-    await stage.chair.signIn();
+    const reviewer = stage.members[0]!;
+    await reviewer.signIn();
     const claims = `/api/v1/communities/${stage.community}/claims`;
-    const { items } = await stage.chair.ok<{ items: [{ id: string }] }>('GET', claims);
+    const { items } = await reviewer.ok<{ items: [{ id: string }] }>('GET', claims);
     const claim = `${claims}/${items[0].id}`;
-    await stage.chair.change('POST', `${claim}/reject`, { reason: 'unreadable' }, `${claim}/look`, 'POST');
+    await reviewer.change('POST', `${claim}/reject`, { reason: 'unreadable' }, `${claim}/look`, 'POST');
   });
 
   await test.step('the turnout is rounded while voting is open', async () => {
