@@ -419,6 +419,7 @@ pub fn reject(
         standing.enrolment.way.is_none() || (undo && claims::has_changed_roll(ctx, claim)?);
 
     // Somebody who may not approve an owner must not be able to keep her from voting either.
+    // Undoing a change of the roll is an exception: handling her slip does not prevent that.
     if standing.enrolment.way.is_some()
         && let Some(refusal) = find_hindrance(ctx, access, claim)?
         && (refusal == Refusal::ReviewerBarred
