@@ -247,7 +247,8 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
     if is_check_due {
         backlog.erasure_checked_at = Some(now);
         update_terms(service);
-        if let Err(error) = transaction::write(service, erasure::delete_expired) {
+        let deletion = transaction::write(service, erasure::delete_expired);
+        if let Err(error) = deletion.and_then(|()| Ok(service.pool().clear_journal()?)) {
             report(service, Subject::Service, "expired data cannot be erased", &error);
         }
     }

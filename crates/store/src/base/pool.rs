@@ -183,6 +183,19 @@ impl Pool {
         self.statement_count.swap(0, Ordering::Relaxed)
     }
 
+    /// Empties SQLite's write-ahead log, which otherwise keeps the pages of deleted rows until they
+    /// happen to be overwritten. It gives up rather than make a voter wait for a long read.
+    pub fn clear_journal(&self) -> Result<()> {
+        self.with_connection(|connection| {
+            let Connection::Sqlite(connection) = connection else { return Ok(()) };
+            let outcome = connection
+                .batch_execute("PRAGMA busy_timeout = 0; PRAGMA wal_checkpoint(TRUNCATE)");
+            connection
+                .batch_execute(&format!("PRAGMA busy_timeout = {}", self.timeout.as_millis()))?;
+            Ok(outcome?)
+        })
+    }
+
     pub const fn timeout(&self) -> Duration {
         self.timeout
     }

@@ -3,7 +3,8 @@
 use crate::builders::enrolments::{PhoneVote, Registration};
 use crate::builders::identity_checks::{owner, write_roll};
 use crate::prelude::*;
-use crate::support::database::count_rows;
+use crate::support::database::{count_rows, read_text};
+use crate::support::pictures::contains;
 
 /// Counts the stored contents, which no route would show once their registration has ended.
 fn count_photos(server: &Server) -> i64 {
@@ -72,6 +73,28 @@ fn withdrawing_erases_the_photo_at_once(server: &Server) {
     }
     assert_eq!(count_rows(server, "file_contents"), contents_before);
     assert_eq!(count_rows(server, "identity_checks WHERE ended IS NULL"), 0);
+}
+
+#[test]
+fn an_erased_photo_is_left_in_no_file_of_the_database() {
+    let server = &Server::spawn(None);
+    let (community, chair) = create_community(server);
+    chair.import_version(&community, &write_roll(1));
+    let registration = Registration::with_photo(server, &community, &owner(0));
+
+    let row = "file_contents WHERE id IN (SELECT id FROM files WHERE owner_id LIKE '%/photo')";
+    let ciphertext = read_text(server, "substr(sealed, 100, 60)", row);
+    let database = server.database().strip_prefix("sqlite:").unwrap();
+    let is_stored = || {
+        [database.to_owned(), format!("{database}-wal")]
+            .iter()
+            .any(|file| contains(&std::fs::read(file).unwrap(), ciphertext.as_bytes()))
+    };
+    assert!(is_stored());
+
+    registration.withdraw().ok(204);
+    server.catch_up(11 * 60);
+    wait_for("the photo to leave the journal", || !is_stored());
 }
 
 stories!(
