@@ -38313,6 +38313,7 @@ components:
       - is_available
       - opens_ballot
       - witnesses
+      - reviewers
       - takes_photos
       - gives_links
       - needs_proof
@@ -38336,6 +38337,11 @@ components:
         poll:
           type: string
           description: The id of the running poll that is closest to voting.
+        reviewers:
+          type: array
+          items:
+            type: string
+          description: The names of up to four members, who can check an owner only once she has registered.
         takes_photos:
           type: boolean
           description: Whether owners can register with a photo now. Photos close 24 hours before voting ends.

@@ -1,5 +1,6 @@
 //! The restrictions that follow from a recall, an expired term or a candidacy apply on every route.
 
+use crate::builders::enrolments::Registration;
 use crate::builders::nominations::{form, roll, unit};
 use crate::builders::polls::step;
 use crate::builders::terms::file;
@@ -118,6 +119,31 @@ fn a_published_recall_suspends_the_members_earlier_invitations(server: &Server) 
 
     step(&caretaker, &poll, "cancel", &json!({ "reason": "提议人撤回" })).ok(200);
     server.accept_invitation(&link);
+}
+
+fn a_chair_facing_recall_on_paper_can_neither_see_photos_nor_approve_owners(server: &Server) {
+    let working = Working::new(server, 900);
+    let unit = json!({ "building": "1", "stair": "1", "room": "107" });
+    working.community.correct_owner(&working.member, "107", &json!({ "name": "甲一" }));
+    let owner = json!({ "unit": unit, "name": "甲一" });
+    let registration = Registration::with_photo(server, &working.community.id, &owner);
+
+    let poll = draft_recall(&working, &working.member);
+    let caretaker = working.bring_caretaker();
+    let draft = caretaker.get(&poll);
+    let shown = draft.ok(200);
+    let mut item = shown["items"][0].clone();
+    item.as_object_mut().unwrap().remove("majority");
+    let on_paper = json!({ "title": shown["title"], "items": [item], "paper_only": true });
+    caretaker.put(&poll, &draft.etag(), &on_paper).ok(200);
+    let roll = caretaker.get(&format!("{}/roll/versions", working.community.path)).ok(200);
+    step(&caretaker, &poll, "publish-roll", &json!({ "roll_version": roll["items"][0]["id"] }))
+        .ok(200);
+
+    let director = &working.director;
+    assert!(registration.look(director).ok(200)["enrolment"]["photo_hidden"].is_object());
+    registration.approve_live(director, "in_person").problem(403, "reviewer_barred");
+    registration.approve_live(&working.member, "in_person").ok(200);
 }
 
 fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(server: &Server) {
@@ -377,6 +403,7 @@ fn a_staff_member_is_recognised_as_a_candidate_despite_a_different_phone_number(
 }
 
 stories!(
+    a_chair_facing_recall_on_paper_can_neither_see_photos_nor_approve_owners,
     renaming_the_chair_does_not_avoid_the_thirty_day_recall_restrictions,
     a_published_recall_suspends_the_members_earlier_invitations,
     a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked,

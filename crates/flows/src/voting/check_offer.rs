@@ -10,7 +10,7 @@ use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::identity_check;
-use yepiao_store::voting::{poll_staff, voter};
+use yepiao_store::voting::{poll, poll_staff, voter};
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::offices;
@@ -18,7 +18,7 @@ use crate::accounts::roles::{self, Role};
 use crate::owners::identity_checks::VALID_FOR;
 use crate::owners::rolls;
 use crate::voting::casting::independence;
-use crate::voting::polls::{self, Contact, Poll, contact};
+use crate::voting::polls::{Contact, Poll, contact};
 use crate::{CommunityAccess, Context, Error, Result};
 
 const MAX_NAMED_WITNESSES: usize = 4;
@@ -91,17 +91,22 @@ pub(crate) fn gives_links(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
 
 /// Whether owners can register with a photo now. Between polls, they register for the next one.
 pub fn takes_photos(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
-    let running = list_running_polls(ctx, community)?;
-    let mut is_useful = running.is_empty() && ctx.has_public_address;
-    for poll in running {
-        if accepts_checks(ctx, &poll)? && accepts_method(&poll, Method::Photo) {
-            if poll.ends_at().is_some_and(|end| end - PHOTOS_CLOSE_BEFORE <= ctx.now) {
-                return Ok(false);
-            }
-            is_useful = true;
-        }
+    let mut polls = list_accepting_polls(ctx, community)?;
+    polls.retain(|poll| accepts_method(poll, Method::Photo));
+    if polls.is_empty() {
+        return Ok(ctx.has_public_address && list_running_polls(ctx, community)?.is_empty());
     }
-    Ok(is_useful)
+    Ok(polls.iter().filter_map(Poll::ends_at).all(|end| ctx.now < end - PHOTOS_CLOSE_BEFORE))
+}
+
+/// Whether the polls that come next accept an approval by this method.
+pub(crate) fn is_accepted_next(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    method: Method,
+) -> Result<bool> {
+    let polls = list_accepting_polls(ctx, community)?;
+    Ok(polls.iter().all(|poll| is_later(poll, &polls) || accepts_method(poll, method)))
 }
 
 /// Counts the checks that were made late enough to be valid during this poll. Returns `None` if the
@@ -121,10 +126,11 @@ pub(crate) fn list_running_polls(
     ctx: &mut Context<'_>,
     community: &CommunityId,
 ) -> Result<Vec<Poll>> {
-    let mut running = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
-    running.retain(|poll| (Phase::RollPublished..=Phase::Open).contains(&poll.phase()));
-    running.sort_by_key(Poll::phase);
-    Ok(running)
+    community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
+    let mut rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
+    rows.retain(|row| (Phase::RollPublished..=Phase::Open).contains(&row.state));
+    rows.sort_by_key(|row| row.state);
+    rows.into_iter().map(|row| Poll::read(ctx, row)).collect()
 }
 
 /// Lists the running polls that accept checks.
@@ -141,12 +147,12 @@ pub(crate) fn list_accepting_polls(
     Ok(accepting)
 }
 
-/// Whether voting in this poll begins only after another running poll has ended. Until then, an owner
-/// must not be told that her approval does not count.
-pub(crate) fn is_later(poll: &Poll, running: &[Poll]) -> bool {
+/// Whether voting in this poll begins only after another poll that accepts checks has ended. Until
+/// then, an owner must not be told that her approval does not count.
+pub(crate) fn is_later(poll: &Poll, accepting: &[Poll]) -> bool {
     let opens = poll.announcement().map_or(Timestamp::MAX, |meeting| meeting.opens);
     poll.phase() < Phase::Open
-        && running.iter().any(|other| other.ends_at().is_some_and(|end| end <= opens))
+        && accepting.iter().any(|other| other.ends_at().is_some_and(|end| end <= opens))
 }
 
 /// Returns the id of the poll whose rules apply to a check by the caller.
@@ -210,6 +216,18 @@ fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     let tellers: Vec<_> =
         staff.into_iter().map(|(appointment, _)| appointment.account_id).collect();
     independence::name_able_witnesses(ctx, poll, &tellers, MAX_NAMED_WITNESSES)
+}
+
+/// Names some of the members who can check an owner who has registered.
+pub fn list_reviewers(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<String>> {
+    let mut staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?;
+    staff.retain(|row| row.membership.role == Role::Member && !row.membership.property_staff);
+
+    let Some(poll) = list_running_polls(ctx, community)?.pop() else {
+        return Ok(staff.into_iter().map(|row| row.name).take(MAX_NAMED_WITNESSES).collect());
+    };
+    let members: Vec<_> = staff.into_iter().map(|row| row.membership.account_id).collect();
+    independence::name_able_witnesses(ctx, &poll, &members, MAX_NAMED_WITNESSES)
 }
 
 /// Tells owners in a draft meeting notice how to register.

@@ -26,17 +26,31 @@ use crate::{Connection, Result, Timestamp};
 /// The number of open tasks, and the time since which the oldest one has been waiting.
 pub type Backlog = (i64, Option<Timestamp>);
 
+#[derive(Clone, Copy)]
+pub enum ClaimKinds {
+    All,
+    /// Only the claims that enrol a phone.
+    Registrations,
+}
+
 /// Counts the owners' claims that are ready for review.
-pub fn claim_backlog(conn: &mut Connection, community: &CommunityId) -> Result<Backlog> {
+pub fn claim_backlog(
+    conn: &mut Connection,
+    community: &CommunityId,
+    kinds: ClaimKinds,
+) -> Result<Backlog> {
     use crate::base::schema::enrolments::dsl::{
         community_id, created_at, enrolments, sent_at, state, way,
     };
 
-    let rows = enrolments
-        .filter(community_id.eq(community))
-        .filter(state.eq(ClaimStatus::Open))
-        .filter(way.is_null().or(sent_at.is_not_null()));
-    Ok(rows.select((count_star(), min(created_at))).first(conn)?)
+    let rows = enrolments.filter(community_id.eq(community)).filter(state.eq(ClaimStatus::Open));
+    let rows = rows.select((count_star(), min(created_at)));
+    Ok(match kinds {
+        ClaimKinds::All => rows.filter(way.is_null().or(sent_at.is_not_null())).first(conn)?,
+        ClaimKinds::Registrations => {
+            rows.filter(way.is_not_null().and(sent_at.is_not_null())).first(conn)?
+        }
+    })
 }
 
 /// Counts the roll imports that are still open.

@@ -12586,6 +12586,8 @@ export interface components {
             opens_ballot: boolean;
             /** @description The id of the running poll that is closest to voting. */
             poll?: string;
+            /** @description The names of up to four members, who can check an owner only once she has registered. */
+            reviewers: string[];
             /** @description Whether owners can register with a photo now. Photos close 24 hours before voting ends. */
             takes_photos: boolean;
             /** @description The names of up to four tellers. Canvassers can also check owners in their own buildings. */

@@ -76,7 +76,7 @@ fn merged_and_late_owners_each_count_once_in_the_result(server: &Server) {
     confirm(chair, &claim, "identifies", Some("长房权字第1号")).ok(200);
     review(chair, &claim, "approve").problem(403, "claim_needs_second_person");
     assert_eq!(open.begin(voter).ok(201)["hindrance"], "owner_unknown");
-    assert!(read_community(&open.poll, "tasks").contains("2-1-201 的业主登记要第二个人复核"));
+    assert!(read_community(&open.poll, "tasks").contains("请另一位工作人员复核您改的 2-1-201"));
 
     review(&member, &claim, "approve").ok(204);
     let session = open.begin(voter).ok(201);

@@ -64,6 +64,10 @@ fn a_buyer_adds_proof_and_needs_two_people_during_a_poll(server: &Server) {
     registration.decide(member, "confirm", &sale).ok(200);
     vote.scan(0, &registration).problem(409, "owner_change_pending");
 
+    let tasks = format!("/api/v1/communities/{}/tasks", open.poll.community);
+    let is_asked_to_review = |staff: &Person<'_>| staff.get(&tasks).text.contains("要第二个人复核");
+    assert_eq!([member, &open.poll.chair].map(is_asked_to_review), [false, true]);
+
     let changes = format!("{}/owner-changes", open.poll.path);
     let waiting = member.request("POST", &format!("{changes}/look")).send().ok(200);
     let approval = json!({ "change": waiting["changes"][0]["id"], "verdict": "approve" });

@@ -1,13 +1,14 @@
 //! The reviewers' queue, who sees a photo, and what others learn about registrations.
 
-use crate::builders::enrolments::{PhoneVote, Registration, list_rooms};
+use crate::builders::enrolments::{PhoneVote, Registration, list_rooms, repair_agenda};
 use crate::builders::events::{FeedReader, list_types};
 use crate::builders::identity_checks::{owner, write_roll};
+use crate::builders::tasks::{list_kinds, list_tasks, read_list};
 use crate::builders::{claims, create_client};
 use crate::prelude::*;
 use crate::support::database::alter;
 use crate::support::pictures::{GPS, contains};
-use crate::support::values::text;
+use crate::support::values::{merge, text};
 
 fn the_queue_is_oldest_first_and_offers_only_what_a_reviewer_may_approve(server: &Server) {
     let vote = PhoneVote::new(server, 5);
@@ -84,6 +85,46 @@ fn a_chair_reviews_photos_only_until_she_has_a_colleague(server: &Server) {
     assert_eq!(queue["for_colleagues"]["count"], 1);
     second.approve(&chair).problem(403, "chair_prints_slips");
     second.approve(&supervisor).ok(200);
+}
+
+fn a_chair_with_a_conflict_of_interest_decides_no_registration(server: &Server) {
+    let (community, chair) = create_community(server);
+    let version = chair.import_version(&community, &write_roll(2));
+    chair.add_staff(&community, "member");
+    let body = json!({ "title": "业主大会", "items": repair_agenda() });
+    let poll = Announced::draft(chair, community.clone(), &body);
+    poll.step("publish-roll", &json!({ "roll_version": version }));
+    let chair = &poll.chair;
+
+    let buyer = merge(owner(0), &json!({ "name": "赵买家" }));
+    let registration = Registration::with_photo(server, &community, &buyer);
+    registration.add_proof().ok(201);
+    let id = &chair.id;
+    alter(
+        server,
+        &format!("UPDATE memberships SET property_staff = TRUE WHERE account_id = '{id}'"),
+    );
+
+    let queue = chair.get(&format!("/api/v1/communities/{community}/claim-queue")).ok(200);
+    assert_eq!(queue["in_review"]["count"], 0);
+    registration.reject(chair).problem(403, "reviewer_barred");
+    let sale = json!({ "becomes": "replaces" });
+    registration.decide(chair, "confirm", &sale).problem(403, "reviewer_barred");
+}
+
+fn a_supervisor_is_reminded_only_of_the_claims_that_she_can_decide(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let community = &vote.open.poll.community;
+    let has_task = |staff: &Person<'_>| {
+        let is_listed = list_kinds(&read_list(staff, community)).contains(&"claims");
+        assert_eq!(list_tasks(staff).iter().any(|kind| kind == "claims"), is_listed);
+        is_listed
+    };
+
+    claims::submit(server, community, &claims::of("1-1-102", "吴兰", "13904310001"));
+    assert_eq!([&vote.member, &vote.supervisor].map(has_task), [true, false]);
+    vote.register_with_photo(&owner(0));
+    assert_eq!([&vote.member, &vote.supervisor].map(has_task), [true, true]);
 }
 
 fn a_photo_is_shown_only_to_those_who_need_it_and_each_view_is_logged(server: &Server) {
@@ -215,6 +256,8 @@ fn the_event_feed_reports_what_needs_review_and_each_decision(server: &Server) {
 }
 
 stories!(
+    a_chair_with_a_conflict_of_interest_decides_no_registration,
+    a_supervisor_is_reminded_only_of_the_claims_that_she_can_decide,
     the_queue_is_oldest_first_and_offers_only_what_a_reviewer_may_approve,
     a_registration_returns_to_the_queue_once_its_approver_is_barred,
     a_chair_reviews_photos_only_until_she_has_a_colleague,

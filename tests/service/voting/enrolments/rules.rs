@@ -73,6 +73,9 @@ fn a_later_poll_about_the_company_does_not_hold_up_the_open_one(server: &Server)
 
 fn staff_learn_before_the_call_that_they_may_not_check_an_owner(server: &Server) {
     let vote = PhoneVote::new(server, 2);
+    let offer = format!("/api/v1/public/communities/{}/check-offer", vote.open.poll.community);
+    assert_eq!(server.get(&offer).ok(200)["reviewers"], json!([PhoneVote::MEMBER]));
+
     let absent = vote.register(&owner(0), "no_slip");
     let is_barred = |staff| absent.look(staff).ok(200)["enrolment"]["live_barred"].is_object();
     assert_eq!([&vote.open.poll.chair, &vote.member].map(is_barred), [true, false]);

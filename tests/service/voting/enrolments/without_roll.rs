@@ -88,7 +88,23 @@ fn a_registration_that_only_reached_the_roll_ends_if_rejected_or_withdrawn(serve
     assert_eq!([&queue["in_review"]["count"], &queue["live_checks"]["count"]], [0, 0]);
 }
 
+fn whoever_will_print_the_slips_cannot_undo_a_colleagues_approval(server: &Server) {
+    let Community { operator, chair, id, .. } = Community::new(server);
+    let supervisor = operator.add_staff(&id, "supervisor");
+    let [approved, mistaken] = [0, 1].map(|position| register(server, &id, position));
+    for registration in [&approved, &mistaken] {
+        registration.decide(&chair, "confirm", &add_flat()).ok(200);
+    }
+    approved.approve(&supervisor).ok(200);
+
+    let undo = json!({ "reason": "other_holder", "undo": true });
+    approved.decide(&chair, "reject", &undo).problem(403, "chair_prints_slips");
+    assert_eq!(approved.read_stage(), "enrolled");
+    mistaken.decide(&chair, "reject", &undo).ok(200);
+}
+
 stories!(
+    whoever_will_print_the_slips_cannot_undo_a_colleagues_approval,
     a_registration_that_only_reached_the_roll_ends_if_rejected_or_withdrawn,
     a_community_without_a_spreadsheet_reaches_a_verified_result_by_phone,
     a_chair_and_a_supervisor_can_enrol_an_owner_whom_the_roll_lacks,

@@ -36,6 +36,8 @@ struct CheckOffer {
     opens_ballot: bool,
     /// The names of up to four tellers. Canvassers can also check owners in their own buildings.
     witnesses: Vec<String>,
+    /// The names of up to four members, who can check an owner only once she has registered.
+    reviewers: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     contact: Option<PollContact>,
@@ -109,10 +111,15 @@ fn show_check_offer(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
     call.query_anonymous(move |ctx| {
         let general = CheckOffer {
             takes_photos: check_offer::takes_photos(ctx, &path.community)?,
+            reviewers: check_offer::list_reviewers(ctx, &path.community)?,
             needs_proof: unknown::is_mostly_nameless(ctx, &path.community)?,
             ..CheckOffer::default()
         };
-        let view = check_offer::find(ctx, &path.community)?.map(|offer| CheckOffer {
+        let Some(offer) = check_offer::find(ctx, &path.community)? else {
+            return reply::json(200, &general);
+        };
+
+        let view = CheckOffer {
             is_available: true,
             opens_ballot: offer.opens_ballot,
             witnesses: offer.witnesses,
@@ -120,8 +127,8 @@ fn show_check_offer(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
             poll: offer.poll.map(String::from),
             gives_links: offer.gives_links,
             ..general
-        });
-        reply::json(200, &view.unwrap_or(general))
+        };
+        reply::json(200, &view)
     })
 }
 

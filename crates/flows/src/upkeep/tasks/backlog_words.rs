@@ -98,12 +98,12 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             GROUP,
             Stakes::Usual,
             Wording {
-                title: ["还没有业主名册：请导入 Excel", "Import the owner roll from Excel"],
+                title: ["还没有业主名册", "Create the owner roll"],
                 hint: [
-                    "每套房一行；不知道姓名，只写房号和面积也行",
-                    "One row for each flat: number, area and any known owners",
+                    "有 Excel 就导入，只有房号和面积也行；什么表都没有，就请业主自己登记",
+                    "Import a spreadsheet, even one without names, or ask the owners to register",
                 ],
-                button: ["去导入", "Import"],
+                button: ["去建名册", "Start"],
                 screen: Screen::Community("roll/import"),
             },
         ),
@@ -123,13 +123,13 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
         ),
         BacklogKind::Claims => task(
             Area::Roll,
-            GROUP,
+            OVERSEERS,
             Stakes::Usual,
             Wording {
                 title: ["{} 份业主登记等待审核", "Owner registrations to review: {}"],
                 hint: [
-                    "业主申请登记或更正名册",
-                    "Owners have asked to join the roll or correct their details",
+                    "业主在等结果，请在一天内看完",
+                    "The owners are waiting. Review each one within a day",
                 ],
                 button: ["去审核", "Review"],
                 screen: Screen::Community("claims"),

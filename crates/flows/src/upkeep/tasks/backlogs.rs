@@ -11,7 +11,8 @@ use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::{issue, named_list};
 use yepiao_store::ids::{CommunityId, PollId};
-use yepiao_store::upkeep::{erasure, task};
+use yepiao_store::upkeep::erasure;
+use yepiao_store::upkeep::task::{self, ClaimKinds};
 use yepiao_store::voting::{paper, poll, restoration, slip_delivery};
 use yepiao_store::{TimeDelta, Timestamp, text_enum};
 
@@ -297,7 +298,10 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::Imports, imports);
     }
     if scope.covers(access, Permission::DecideClaims) {
-        tasks.add(BacklogKind::Claims, queue::count_backlog(ctx, community)?);
+        tasks.add(BacklogKind::Claims, queue::count_backlog(ctx, community, ClaimKinds::All)?);
+    } else if access.roles().contains(&Role::Supervisor) {
+        let backlog = queue::count_backlog(ctx, community, ClaimKinds::Registrations)?;
+        tasks.add(BacklogKind::Claims, backlog);
     }
 
     // A member facing a public recall may not do any of these tasks.

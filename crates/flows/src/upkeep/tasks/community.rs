@@ -10,7 +10,7 @@ use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::issue::IssueState;
 use yepiao_store::upkeep::overview::{self, IssueBacklog};
-use yepiao_store::upkeep::task::Cancellation;
+use yepiao_store::upkeep::task::{Cancellation, ClaimKinds};
 
 use crate::accounts::roles::Role;
 use crate::accounts::{committee, communities};
@@ -21,6 +21,7 @@ use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{cancellations, days, place};
+use crate::voting::enrolments::queue;
 use crate::{CommunityAccess, Context, Permission, Result};
 
 const REHEARSE: Template = Template {
@@ -182,6 +183,10 @@ fn build_backlog_task(
         (BacklogKind::ErasureHeld, _) => {}
         (BacklogKind::Claims, _) => {
             task.waits_since = since;
+            if queue::count_backlog(ctx, &community.id, ClaimKinds::Registrations)?.0 == 0 {
+                // Supervisors cannot decide corrections of the roll.
+                task.roles = GROUP;
+            }
             task.due = claims::find_earliest_due_day(ctx, &community.id)?;
             if task.due.is_some() {
                 task.hint = [

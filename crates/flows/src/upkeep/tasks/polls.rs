@@ -176,7 +176,7 @@ pub(super) fn list_poll_tasks(
 
     let is_list_blocked = !doubts.is_empty() && poll.phase() < Phase::Announced;
     if sees_all_tasks && !is_list_blocked {
-        tasks.extend(super::roll::list_roll_tasks(ctx, poll)?);
+        tasks.extend(super::roll::list_roll_tasks(ctx, &access.caller().account, poll)?);
         let has_pending_deliveries =
             tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
         for mut task in next_step::list_next_step_tasks(ctx, &facts)? {

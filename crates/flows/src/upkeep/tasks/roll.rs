@@ -3,6 +3,7 @@
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_flat;
 use yepiao_election::language::Text;
+use yepiao_store::ids::AccountId;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::late_owner::{self, LateOwnerState};
 
@@ -47,6 +48,9 @@ const REVIEW_OWNER_CHANGE: Template = Template {
     ..REVIEW_LATE_OWNER
 };
 
+const ASK_FOR_REVIEW: [&str; 2] =
+    ["请另一位工作人员复核您改的 {}", "Ask a colleague to review your change to {}"];
+
 const REPEAT_CHECKS: Template = Template {
     kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,
@@ -63,7 +67,11 @@ const REPEAT_CHECKS: Template = Template {
     },
 };
 
-pub(super) fn list_roll_tasks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Task>> {
+pub(super) fn list_roll_tasks(
+    ctx: &mut Context<'_>,
+    caller: &AccountId,
+    poll: &Poll,
+) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
     match poll.phase() {
         // A registration or correction can add a namesake or an overlap.
@@ -75,7 +83,7 @@ pub(super) fn list_roll_tasks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<
             tasks.extend(find_overlap_task(ctx, poll)?);
         }
         Phase::Announced | Phase::Open => {
-            tasks = list_review_tasks(ctx, poll)?;
+            tasks = list_review_tasks(ctx, caller, poll)?;
 
             let barred = ballot_access::list_barred_witnesses(ctx, poll)?.join("、");
             if !barred.is_empty() {
@@ -116,14 +124,20 @@ fn describe_overlap(overlap: &Overlap) -> Text<String> {
     ]
 }
 
-fn list_review_tasks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Task>> {
+fn list_review_tasks(ctx: &mut Context<'_>, caller: &AccountId, poll: &Poll) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
     for row in late_owner::list(ctx.conn, &poll.row.id, LateOwnerState::Waiting, MAX_NAMED.into())?
     {
-        let task = match late_owners::find_claim(ctx, &row)? {
-            Some(claim) => REVIEW_LATE_OWNER.build().with_subject(&claim.number),
-            None => REVIEW_OWNER_CHANGE.build().with_subject(&row.id),
+        let (mut template, subject) = match late_owners::find_claim(ctx, &row)? {
+            Some(claim) => (REVIEW_LATE_OWNER, claim.number),
+            None => (REVIEW_OWNER_CHANGE, row.id.to_string()),
         };
+        if row.confirmed_by == *caller {
+            template.wording.title = ASK_FOR_REVIEW;
+            template.wording.button = ["查看", "View"];
+        }
+
+        let task = template.build().with_subject(&subject);
         let flat = row.address();
         tasks.push(task.with_words([flat.to_string().as_str(), english_flat(&flat).as_str()]));
     }

@@ -3,13 +3,10 @@
 
 use std::collections::HashMap;
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::{AccountId, CommunityId, OwnerId};
 use yepiao_store::owners::identity_check;
-use yepiao_store::voting::poll;
 use yepiao_store::voting::voter::Voter;
 
 use crate::owners::identity_checks::{BallotAccess, Check, VALID_FOR};
@@ -120,13 +117,6 @@ pub(crate) fn list_voter_numbers(
     Ok(votes.list_for(owner).into_iter().filter_map(|vote| vote.number).collect())
 }
 
-/// Lists the polls in which owners can still vote.
-fn list_running_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Poll>> {
-    let mut rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
-    rows.retain(|row| (Phase::RollPublished..=Phase::Open).contains(&row.state));
-    rows.into_iter().map(|row| Poll::read(ctx, row)).collect()
-}
-
 /// Fills in [`Check::ballots`] for the checks that are valid.
 pub fn add_to_checks(
     ctx: &mut Context<'_>,
@@ -137,14 +127,12 @@ pub fn add_to_checks(
         return Ok(());
     }
 
-    let running = list_running_polls(ctx, community)?;
-    for poll in &running {
-        if check_offer::accepts_checks(ctx, poll)? {
-            add_poll(ctx, poll, check_offer::is_later(poll, &running), checks)?;
-        }
+    let polls = check_offer::list_accepting_polls(ctx, community)?;
+    for poll in &polls {
+        add_poll(ctx, poll, check_offer::is_later(poll, &polls), checks)?;
     }
 
-    // The earlier poll may be on paper only, or for another building.
+    // The earlier poll may be for another building.
     for check in checks {
         if check.ballots.iter().all(|ballot| ballot.is_later) {
             for ballot in &mut check.ballots {
@@ -189,7 +177,7 @@ pub fn find_owners_hindrance(
     community: &CommunityId,
     owner: &Owner,
 ) -> Result<Option<Refusal>> {
-    for poll in list_running_polls(ctx, community)? {
+    for poll in check_offer::list_running_polls(ctx, community)? {
         let votes = Votes::load(ctx, &poll, &[owner])?;
         let hindrance = match votes.list_for(owner).first() {
             Some(vote) => vote.owners.check_person(&owner.name, &owner.unit).err(),

@@ -83,8 +83,10 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
         applicants.into_iter().zip(hindrances)
     {
         let stage = standing.stage();
-        let can_add_to_roll =
-            can_change_roll && !is_listed && standing.claim.state == ClaimStatus::Open;
+        let can_add_to_roll = can_change_roll
+            && !is_listed
+            && standing.claim.state == ClaimStatus::Open
+            && hindrance != Some(Refusal::ReviewerBarred);
         if let Some(refusal) = hindrance
             && stage == Stage::InReview
             && !can_add_to_roll
@@ -211,8 +213,9 @@ pub fn count_for_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<PublicCounts
 pub(crate) fn count_backlog(
     ctx: &mut Context<'_>,
     community: &CommunityId,
+    kinds: task::ClaimKinds,
 ) -> Result<task::Backlog> {
-    let (in_review, oldest) = task::claim_backlog(ctx.conn, community)?;
+    let (in_review, oldest) = task::claim_backlog(ctx.conn, community, kinds)?;
     let mut waiting =
         enrolment::list_unfinished(ctx.conn, community, ctx.now - VALID_FOR, ctx.now)?;
     waiting.retain(|one| one.is_waiting);

@@ -13,6 +13,7 @@ use zeroize::Zeroizing;
 
 use crate::accounts::access;
 use crate::accounts::audit::{self, Action};
+use crate::accounts::committee::guards;
 use crate::accounts::events::{self, EventType};
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::TwoPeople;
@@ -33,16 +34,23 @@ pub(crate) fn list_hindrances(
     access: &CommunityAccess,
     owners: &[&Owner],
 ) -> Result<Vec<Option<Refusal>>> {
+    let community = access.community();
+    let account = &access.caller().account;
+    if guards::is_under_recall(ctx, community, account)? {
+        return Ok(vec![Some(Refusal::ReviewerBarred); owners.len()]);
+    }
+
     let mut hindrances = vec![None; owners.len()];
     let mut are_slips_issued = false;
-    for poll in check_offer::list_running_polls(ctx, access.community())? {
-        if check_offer::accepts_checks(ctx, &poll)? {
-            are_slips_issued |= voter::find_voter_list(ctx.conn, &poll.row.id)?.is_some();
-            let account = &access.caller().account;
-            let found = ballot_access::list_approver_hindrances(ctx, &poll, account, owners)?;
-            for (hindrance, in_poll) in hindrances.iter_mut().zip(found) {
-                *hindrance = hindrance.or(in_poll);
-            }
+    for poll in check_offer::list_accepting_polls(ctx, community)? {
+        are_slips_issued |= voter::find_voter_list(ctx.conn, &poll.row.id)?.is_some();
+        let found = ballot_access::list_approver_hindrances(ctx, &poll, account, owners)?;
+        // A conflict of interest forbids more than the other reasons, so none of them may hide it.
+        if found.contains(&Some(Refusal::ReviewerBarred)) {
+            return Ok(found);
+        }
+        for (hindrance, in_poll) in hindrances.iter_mut().zip(found) {
+            *hindrance = hindrance.or(in_poll);
         }
     }
 
@@ -52,7 +60,8 @@ pub(crate) fn list_hindrances(
     Ok(hindrances)
 }
 
-/// A chair's approvals lapse when she issues the slips, so she leaves them to any colleagues.
+/// A chair's approvals lapse when she issues the slips, so she leaves them to any colleague who may
+/// give them.
 fn will_print_slips_for_colleagues(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -61,11 +70,17 @@ fn will_print_slips_for_colleagues(
         return Ok(false);
     }
 
-    let staff = membership::page(ctx.conn, access.community(), StaffCursor::START, i64::MAX)?;
-    Ok(staff.iter().any(|row| {
-        row.membership.account_id != access.caller().account
-            && matches!(row.membership.role, Role::Member | Role::Supervisor)
-    }))
+    for row in membership::page(ctx.conn, access.community(), StaffCursor::START, i64::MAX)? {
+        let colleague = row.membership;
+        if colleague.account_id != access.caller().account
+            && matches!(colleague.role, Role::Member | Role::Supervisor)
+            && !colleague.property_staff
+            && !guards::is_under_recall(ctx, access.community(), &colleague.account_id)?
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Returns the listed owner whom a claim names, or `None` if the roll must change first.
@@ -171,7 +186,7 @@ pub fn look(
     let code = details.person.as_ref().and_then(|person| person.code.clone());
     let mut review = EnrolmentReview {
         is_photo_enough: standing.enrolment.way != Some(Way::NoSlip)
-            && is_accepted(ctx, access, Method::Photo)?,
+            && check_offer::is_accepted_next(ctx, access.community(), Method::Photo)?,
         standing,
         photo,
         photo_refusal,
@@ -192,20 +207,13 @@ pub fn look(
         }
         if review.standing.stage() == Stage::NeedsLiveCheck {
             review.live_refusal = list_hindrances(ctx, access, &[&owner])?.pop().flatten();
-            if is_accepted(ctx, access, Method::Call)? {
+            if check_offer::is_accepted_next(ctx, access.community(), Method::Call)? {
                 let number = rolls::find_number_to_call(ctx, access.community(), &owner.holder);
                 review.number_to_call = number?;
             }
         }
     }
     Ok((details, review))
-}
-
-/// Whether the polls that come next accept this method.
-fn is_accepted(ctx: &mut Context<'_>, access: &CommunityAccess, method: Method) -> Result<bool> {
-    let polls = check_offer::list_accepting_polls(ctx, access.community())?;
-    let mut next = polls.iter().filter(|poll| !check_offer::is_later(poll, &polls));
-    Ok(next.all(|poll| check_offer::accepts_method(poll, method)))
 }
 
 /// Returns a claim's document, its photo or the owner's earlier photo. The access is logged.
@@ -297,6 +305,12 @@ pub fn approve(
     let change = approval.change.as_ref().filter(|_| claim.state != ClaimStatus::Confirmed);
     match change {
         Some(change) => {
+            if standing.enrolment.way.is_some()
+                && find_hindrance(ctx, access, claim)? == Some(Refusal::ReviewerBarred)
+            {
+                return Err(Refusal::ReviewerBarred.into());
+            }
+
             let team = authorize_roll_change(ctx, access)?;
             claims::confirm(ctx, &team, id, version, base, change, answer)?;
             if !has_photo {
@@ -419,10 +433,11 @@ pub fn reject(
         standing.enrolment.way.is_none() || (undo && claims::has_changed_roll(ctx, claim)?);
 
     // Somebody who may not approve an owner must not be able to keep her from voting either.
-    // Undoing a change of the roll is an exception: handling her slip does not prevent that.
+    // Whoever handled her slip may still decide about the roll, until a colleague has approved her.
     if standing.enrolment.way.is_some()
         && let Some(refusal) = find_hindrance(ctx, access, claim)?
         && (refusal == Refusal::ReviewerBarred
+            || standing.is_approved_by_other_than(&access.caller().account)
             || (!is_about_roll && is_listed(ctx, access, claim)?))
     {
         return Err(refusal.into());

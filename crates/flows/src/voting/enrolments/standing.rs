@@ -4,7 +4,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use yepiao_election::channels::approval::Method;
-use yepiao_store::ids::{ClaimId, CommunityId};
+use yepiao_store::ids::{AccountId, ClaimId, CommunityId};
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 
@@ -44,6 +44,10 @@ impl Standing {
                 && !is_hindered_by(check, Refusal::CheckWitnessBarred)
                 && !is_hindered_by(check, Refusal::CheckMethodBarred)
         })
+    }
+
+    pub(super) fn is_approved_by_other_than(&self, account: &AccountId) -> bool {
+        self.list_usable().any(|check| check.row.witness_id != *account)
     }
 
     /// Counts the people whose approvals help to replace the slip.
