@@ -141,6 +141,7 @@ test('a resident registers with one photo, and votes with her slip', async ({ br
   await inspect(page, '字都看得清吗', '4-photo');
   await pressMain(page);
   await inspect(page, '登记收到了', '5-receipt');
+  await expect(page.locator('.note.warn')).toContainText(/纸条.*回执/);
 
   await expect.poll(() => countHeldPhotos(page)).toBe(0);
   const canShow = (src: string): Promise<boolean> =>
@@ -166,7 +167,7 @@ test('a resident registers with one photo, and votes with her slip', async ({ br
   await test.step('the poll’s page counts her, and the slip has opened My Home', async () => {
     await page.goto(stage.program.url + stage.page);
     await page.getByText('业主登记已通过 1 份，等待核对 0 份，退回 0 份。').waitFor();
-    await page.getByRole('link', { name: '去登记' }).click();
+    await page.getByRole('link', { name: /丁建国.*已通过/ }).click();
     await button(page, '打开“我家”').click();
     await waitForStep(page, OWNERS[0][1]);
   });
@@ -201,6 +202,8 @@ test('an absent owner votes after two live approvals, without a slip', async ({ 
   await inspect(page, '请工作人员核对', 'live');
   await button(page, '拿不到通知单').click();
   await page.getByText('还差 2 位').waitFor();
+  await expect(page.locator('main')).not.toContainText(/地点|带上/);
+  await expect(page.locator('.check-facts')).toContainText(/两位|和/);
 
   const expiring = await page.locator('.check-serial').innerText();
   await program.wait(601);
@@ -208,7 +211,7 @@ test('an absent owner votes after two live approvals, without a slip', async ({ 
 
   await checkLive(stage, stage.members[0]!, page);
   await page.getByText('还差 1 位').waitFor();
-  await inspect(page, '请工作人员核对', 'no-slip');
+  await inspect(page, '请两位工作人员核对', 'no-slip');
   await checkLive(stage, stage.members[1]!, page);
   await inspect(page, '登记通过了', 'no-slip-approved');
   await expect(button(page, '打开我的选票')).toHaveCount(0);
@@ -263,11 +266,77 @@ test('a returned photo is retaken, or replaced by a live check', async ({ browse
 
   await decide(stage, 'reject', { reason: 'other_holder' });
   await page.reload();
-  await inspect(page, '请重拍一张', 'mismatch');
+  await inspect(page, '房号和姓名填对了吗', 'mismatch');
   await button(page, '改成当面或视频核对').click();
   await checkLive(stage, stage.members[0]!, page);
   await waitForStep(page, '登记通过了');
   expect(await listClaims(stage)).toHaveLength(1);
+});
+
+test('an owner who mistyped her name corrects it after the rejection', async ({ browser, stage }) => {
+  const { page } = await openPhone(browser, `${toHome(stage)}#/register/new`);
+  await fillSender(page, { ...toSender(0), name: '丁建过' });
+  await sendPhoto(page);
+  await decide(stage, 'reject', { reason: 'other_holder' });
+  await page.reload();
+  await waitForStep(page, '房号和姓名填对了吗');
+  await button(page, '证件或纸条拍错了').waitFor();
+
+  await pressMain(page);
+  const name = page.getByLabel(/^业主姓名/);
+  await expect(name).toHaveValue('丁建过');
+  await name.fill(OWNERS[0][1]);
+  await pressMain(page);
+  await waitForStep(page, '数字换了');
+  await sendPhoto(page);
+  await decide(stage, 'confirm');
+  await page.reload();
+  await waitForStep(page, '登记通过了');
+});
+
+test('the later steps show the flat and name, and lead back to correct them', async ({ browser, stage }) => {
+  const { page } = await openPhone(browser, `${toHome(stage)}#/register/new`);
+  const owner = page.locator('.register-owner');
+  await fillSender(page, { ...toSender(0), unit: { building: '3', stair: '2', room: '110' } });
+  await expect(owner).toContainText(/3栋2单元110\s丁建国/);
+  await choosePicture(page, '写好了，拍照');
+  await waitForStep(page, '字都看得清吗');
+  await expect(owner).toContainText(/3栋2单元110\s丁建国/);
+
+  await button(page, '修改').click();
+  await waitForStep(page, '您是哪一户');
+  await fillSender(page, toSender(0));
+  // The photo showed the old digits, so she must not return straight to it.
+  await inspect(page, '数字换了', 'corrected');
+  await expect(owner).toContainText('3栋2单元101');
+  await sendPhoto(page);
+  expect((await listClaims(stage)).filter(({ state }) => state === 'open')).toMatchObject([{ unit: { room: '101' } }]);
+});
+
+test('the poll’s page shows her registration instead of inviting her', async ({ browser, stage }) => {
+  const poster = stage.program.url + stage.page;
+  const { page, scan } = await openPhone(browser, poster);
+  await page.getByRole('link', { name: '去登记' }).click();
+  await button(page, '开始登记').click();
+  await fillSender(page, toSender(0));
+  await sendPhoto(page);
+
+  await scan(poster);
+  await expect(page.getByRole('link', { name: /丁建国.*等待核对/ })).toBeInViewport();
+  await expect(page.getByRole('link', { name: '去登记' })).toHaveCount(0);
+  await shoot(page, 'register-poster');
+});
+
+test('the community’s page shows an approved registration between polls', async ({ browser, program }) => {
+  const stage = await Stage.new(program, [], ITEMS);
+  await stage.importRoll();
+  const { page, scan } = await openPhone(browser, `${toHome(stage)}#/register/new`);
+  await fillSender(page, toSender(0));
+  await sendPhoto(page);
+  await decide(stage, 'confirm');
+
+  await scan(toHome(stage));
+  await page.getByRole('link', { name: /丁建国.*已通过/ }).waitFor();
 });
 
 test('a registration moves to another phone with its receipt and the handwritten code', async ({ browser, stage }) => {

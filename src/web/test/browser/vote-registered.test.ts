@@ -1,4 +1,4 @@
-/** Without SMS, the voting page opens a registered owner's ballot, and tells everybody else where they stand. */
+/** The voting page opens a registered owner's ballot, and tells everybody else where they stand. */
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { findFlatField } from './identity.ts';
@@ -37,7 +37,8 @@ test('opens the ballots of four owners on one phone, and tells another phone abo
     await isFitForTheOld(own, 'registered-early');
 
     const other = await scan(browser, await createPhone(browser), voting.slip(1));
-    await other.getByRole('link', { name: '去登记' }).waitFor();
+    await expect(other.locator('.foot').getByRole('link')).toHaveText(/去登记/);
+    await isFitForTheOld(other, 'unregistered-early');
   });
 
   await owners.openVoting();
@@ -115,6 +116,34 @@ test('follows a registration from the form to the ballot without another scan', 
   await owners.sendPhoto(registration);
   await owners.approve(registration);
   await seeTitle(page, /是否修水泵/);
+});
+
+test.describe('with SMS codes', () => {
+  test.use({ serveOptions: [] });
+
+  test('offers registration beside the code, and says that one is waiting', async ({ browser, program }) => {
+    const owners = await RegisteredOwners.prepare(program);
+    await owners.openVoting();
+    const phone = await createPhone(browser);
+
+    const page = await tryToVote(browser, phone, owners.voting.slip(1));
+    const offer = page.getByRole('region', { name: '收不到？' }).getByRole('link', { name: '登记后投票' });
+    await offer.waitFor();
+    await isFitForTheOld(page, 'sms-unregistered');
+    await offer.click();
+    await expect(findFlatField(page)).toHaveValue(/3.*2.*101/);
+
+    const registration = await owners.register(phone.request, 1, 'photo');
+    await page.goto(`${program.url}/v/${owners.stage.poll}`);
+    await main(page).click();
+    await expect(page.locator('#typed')).toBeInViewport();
+    await expect(page.getByText('登记正在等核对')).toBeInViewport();
+    await expect(offer).toHaveCount(0);
+    await isFitForTheOld(page, 'sms-in-review');
+
+    await owners.approve(registration);
+    await seeTitle(page, /是否修水泵/);
+  });
 });
 
 test('explains a barred approval, a move and a revocation', async ({ browser, program, request }) => {

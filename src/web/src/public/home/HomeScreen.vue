@@ -28,6 +28,7 @@ const RoundLinks = defineAsyncComponent(() => import('../parts/RoundLinks.vue'))
 const loadResultCards = (): Promise<typeof import('./ResultCards.vue')> => import('./ResultCards.vue');
 const ResultCards = defineAsyncComponent(loadResultCards);
 const OtherPolls = defineAsyncComponent(() => import('../../base/parts/OtherPolls.vue'));
+const RegisterCard = defineAsyncComponent(() => import('./RegisterCard.vue'));
 const RegistrationsNote = defineAsyncComponent(() => import('./RegistrationsNote.vue'));
 const ChangedPhonesNote = defineAsyncComponent(() => import('./ChangedPhonesNote.vue'));
 const RelayNote = defineAsyncComponent(() => import('../parts/RelayNote.vue'));
@@ -69,6 +70,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
       <ResultCards v-if="result.value" :summary="result.value" />
     </AskedPart>
     <template v-else>
+      <RegisterCard v-if="poll.identity_checks !== undefined && !poll.never_began && !reached(poll, 'closed')" :community="poll.community" />
       <div v-if="poll.state !== 'open'" class="card">
         <p>{{ say(poll.never_began ? LAPSED : meaning) }}</p>
         <p v-if="rollStillHangs">{{ say(W.rollStillHangs) }}</p>

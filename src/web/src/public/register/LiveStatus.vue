@@ -3,6 +3,7 @@
 import { Camera, FileQuestion, ScanLine } from 'lucide';
 import { computed, shallowRef } from 'vue';
 import LiveCode from '../../base/identity/check/LiveCode.vue';
+import { nameWitnesses } from '../../base/identity/check/offer.ts';
 import { requestCheck, usePolling } from '../../base/identity/check/request.ts';
 import { findHindrance } from '../../base/identity/check/state.ts';
 import type { Schema } from '../../base/query.ts';
@@ -23,18 +24,20 @@ const RENEW_BEFORE_MS = 120_000;
 
 const TEXTS = {
   heading: bilingual('请工作人员核对', 'Ask staff to check your ID'),
+  headingForTwo: bilingual('请两位工作人员核对', 'Ask two staff members to check your ID'),
   how: bilingual('见面或通话时，打开这一页。', 'Open this page when you meet staff or are on a call with them.'),
   byVideo: bilingual(
-    '不用到场，可以约工作人员视频。通话时，打开这一页。',
-    'You need not come in person. Arrange a video call with staff, and open this page during it.',
+    '当面或视频都行，两位可以同时看。到时出示身份证，打开这一页。',
+    'Meet them in person or by video, together if you like. Show your ID card, and open this page.',
   ),
+  anyTwo: bilingual('任意两位工作人员', 'Any two staff members'),
   hasSlip: bilingual('我能拿到通知单', 'I can get my slip after all'),
   toPhoto: bilingual('改成拍照登记', 'Register with a photo instead'),
 };
 const describeCount = (count: number): Bilingual =>
   bilingual(
-    `没有通知单，要 ${APPROVALS_WITHOUT_SLIP} 位工作人员各核对一次。已有 ${count} 位，还差 ${APPROVALS_WITHOUT_SLIP - count} 位。`,
-    `Without a slip, ${APPROVALS_WITHOUT_SLIP} staff members must each check you. So far, you have ${count} of ${APPROVALS_WITHOUT_SLIP}.`,
+    `已有 ${count} 位核对过，还差 ${APPROVALS_WITHOUT_SLIP - count} 位。`,
+    `Checked by ${count} of ${APPROVALS_WITHOUT_SLIP} so far.`,
   );
 
 const request = shallowRef<Schema<'CheckRequest'>>();
@@ -49,11 +52,23 @@ const hasNoSlip = computed(() => enrolment.value.way === 'no_slip');
 const checks = computed(() => enrolment.value.own?.checks.filter(({ state }) => state === 'valid') ?? []);
 /** Why an earlier approval does not count. */
 const hindrance = computed(() => checks.value.map(findHindrance).find(Boolean));
+
+const who = computed(() => {
+  const barred = checks.value.map(({ witness }) => witness);
+  const witnesses = [...new Set([...offer.reviewers, ...offer.witnesses])];
+  if (!hasNoSlip.value || enrolment.value.live_approvals > 0) return nameWitnesses({ ...offer, witnesses }, barred);
+
+  const names = witnesses.filter((name) => !barred.includes(name));
+  if (names.length < APPROVALS_WITHOUT_SLIP) return TEXTS.anyTwo;
+  return names.length === APPROVALS_WITHOUT_SLIP
+    ? bilingual(names.join('和'), names.join(' and '))
+    : bilingual(`${names.join('、')}中的两位`, `Two of ${names.join(', ')}`);
+});
 </script>
 
 <template>
   <div>
-    <FocusedHeading :key="enrolment.way">{{ t(TEXTS.heading) }}</FocusedHeading>
+    <FocusedHeading :key="enrolment.way">{{ t(hasNoSlip ? TEXTS.headingForTwo : TEXTS.heading) }}</FocusedHeading>
     <OwnerLine :registration="registration" />
     <p v-if="hindrance" class="panel warn small">{{ t(hindrance) }}</p>
     <p class="small">{{ t(hasNoSlip ? TEXTS.byVideo : TEXTS.how) }}</p>
@@ -65,7 +80,7 @@ const hindrance = computed(() => checks.value.map(findHindrance).find(Boolean));
     </div>
     <p v-if="problem" class="panel warn small" role="alert">{{ problem.message }}</p>
     <ProofPart v-if="offer.needs_proof" :registry="registry" :registration="registration" />
-    <LiveCode :offer="offer" :serial="request?.serial ?? ''" :barred="checks.map(({ witness }) => witness)">
+    <LiveCode :offer="offer" :serial="request?.serial ?? ''" :who="who" :is-remote="hasNoSlip">
       <ProofPart v-if="!offer.needs_proof" :registry="registry" :registration="registration" />
       <div class="register-others">
         <GoRow

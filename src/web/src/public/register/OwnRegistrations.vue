@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Leads from other screens to this browser's registrations, and straight to a ballot that needs no slip. */
+/**
+ * Leads from other screens to this browser's registrations, and straight to a ballot that needs no slip. The slot is
+ * shown instead if there are none.
+ */
 import { computed } from 'vue';
 import { listRegistrations } from '../../base/identity/registrations.ts';
 import { useQuery } from '../../base/query.ts';
@@ -15,16 +18,11 @@ const { community } = defineProps<{ community: string }>();
 const HEADING = bilingual('我的登记', 'My registration');
 
 // Most visitors hold none, and the screen around this is useful even if the request fails.
-const query = useQuery(async () =>
-  (await listRegistrations(community)).length > 0 ? loadRegistry(community) : undefined,
-);
+const query = useQuery(async () => ((await listRegistrations(community)).length > 0 ? loadRegistry(community) : null));
 
-/** Between polls, a settled registration needs no attention. */
+/** Between polls, a registration that has ended needs no attention. */
 const shown = computed(
-  () =>
-    query.value?.held.filter(
-      ({ enrolment }) => query.value?.poll ?? !['enrolled', 'ended'].includes(enrolment.stage),
-    ) ?? [],
+  () => query.value?.held.filter(({ enrolment }) => query.value?.poll ?? enrolment.stage !== 'ended') ?? [],
 );
 </script>
 
@@ -42,4 +40,5 @@ const shown = computed(
       />
     </template>
   </section>
+  <slot v-else-if="query.value !== undefined || query.problem" />
 </template>

@@ -29,8 +29,8 @@ const TEXTS = {
   comeBack: bilingual('明天再打开这个链接，看结果。', 'Open this link again tomorrow for the result.'),
   useWeChat: bilingual('请还用这部手机上的微信扫。', 'Use WeChat on this phone again.'),
   useBrowser: bilingual('请还用这个浏览器扫，不要用微信。', 'Use this browser again, not WeChat.'),
-  keepNote: bilingual('手写的纸条请留好。', 'Keep your handwritten note.'),
-  whyKeep: bilingual('换手机时要用，别给人看。', 'You need it to change phones. Do not show it to anyone.'),
+  keepNote: bilingual('手写的纸条请留好，回执请保存。', 'Keep your handwritten note, and save this receipt.'),
+  whyKeep: bilingual('换手机两样都要用，别给人看。', 'You need both to change phones. Do not show them to anyone.'),
   notUsed: bilingual(
     '这次投票不能凭这份登记用手机投。怎样投票，请看会议公告。',
     'This registration does not let you vote by phone in the current poll. See the meeting notice for how to vote.',
@@ -67,6 +67,9 @@ const hindrance = computed((): Bilingual | undefined => {
   return review && review !== 'approved' ? SECOND_REVIEWS[review] : undefined;
 });
 const canVoteNow = computed(() => isOpen && isApproved.value && !hindrance.value);
+const leadsToBallot = computed(() => poll && canVoteNow.value && (!needsSlip.value || cameFromBallot(poll.id)));
+/** The reminder comes with the button that saves the receipt. */
+const remindsToSave = computed(() => receipt && registration.enrolment.has_photo && !leadsToBallot.value);
 </script>
 
 <template>
@@ -97,7 +100,7 @@ const canVoteNow = computed(() => isOpen && isApproved.value && !hindrance.value
         </button>
       </li>
     </ol>
-    <p v-if="registration.enrolment.has_photo" class="note warn">
+    <p v-if="remindsToSave" class="note warn">
       <AppIcon :icon="PenLine" />
       <span>
         <b>{{ t(TEXTS.keepNote) }}</b>
@@ -106,11 +109,9 @@ const canVoteNow = computed(() => isOpen && isApproved.value && !hindrance.value
     </p>
     <slot />
     <TourOnward v-if="service.isTour" :label="isApproved ? TEXTS.continueTour : TEXTS.reviewInTour" />
-    <div v-else-if="poll && canVoteNow && !needsSlip" class="foot">
-      <BallotButton :poll="poll.id" :registration="registration" />
-    </div>
-    <div v-else-if="poll && canVoteNow && cameFromBallot(poll.id)" class="foot">
-      <a class="button main" :href="`/v/${poll.id}`">{{ t(TEXTS.toBallot) }}</a>
+    <div v-else-if="poll && leadsToBallot" class="foot">
+      <a v-if="needsSlip" class="button main" :href="`/v/${poll.id}`">{{ t(TEXTS.toBallot) }}</a>
+      <BallotButton v-else :poll="poll.id" :registration="registration" />
     </div>
     <SaveReceipt
       v-else-if="receipt"

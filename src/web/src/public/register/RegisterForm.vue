@@ -30,6 +30,7 @@ import { useSteps, type Step } from '../steps/steps.ts';
 import { STEP_TEXTS } from '../steps/words.ts';
 import CameraButton from './CameraButton.vue';
 import NoteExample from './NoteExample.vue';
+import OwnerLine from './OwnerLine.vue';
 import { drawSample } from './photo.ts';
 import ProofPart from './ProofPart.vue';
 import { changeWay, findHeld, refresh, withdraw, type Registry } from './registry.ts';
@@ -54,6 +55,7 @@ const TEXTS = {
     'This browser cannot remember your registration. Allow cookies, or use another browser',
   ),
   copy: bilingual('请在纸上抄下，再签名', 'Copy this onto paper, and sign it'),
+  copyAgain: bilingual('数字换了，请重抄、签名', 'Copy these new digits, and sign'),
   cover: [
     bilingual('用纸条', 'The Chinese words mean “owner vote”. Use the note to '),
     bilingual('压住身份证的头像', 'cover the portrait on your ID card'),
@@ -85,7 +87,7 @@ const code = computed(() => registration.value?.enrolment.own?.code ?? '');
 const known = registration.value;
 const identity = known ? { unit: toAddress(known.claim.unit), name: known.name } : loadIdentity(community);
 /** `filed` has the answers with which the registration was created. */
-const fields = reactive({ ...identity, phone: '', filed: '' });
+const fields = reactive({ ...identity, phone: '', filed: '', hasNewCode: false });
 const readAnswers = () => ({ unit: toAddress(fields.unit), name: fields.name.trim(), phone: fields.phone.trim() });
 if (known) fields.filed = JSON.stringify(readAnswers());
 const forgetFields = keepDraft(FORM_DRAFT, fields);
@@ -112,7 +114,10 @@ const fileOnce = useFileOnce<Schema<'NewClaim'>, Schema<'ClaimMade'>>(FORM_DRAFT
 async function file(): Promise<void> {
   const answers = readAnswers();
   if (JSON.stringify(answers) !== fields.filed) {
-    if (registration.value) await withdraw(registry, registration.value);
+    if (registration.value) {
+      await withdraw(registry, registration.value);
+      fields.hasNewCode = true;
+    }
     for (const { id } of photos.list) photos.remove(id);
     fields.filed = '';
 
@@ -191,7 +196,10 @@ function leave(): void {
   emit('leave');
 }
 
-const HEADINGS = { sender: STEP_TEXTS.whichFlat, note: TEXTS.copy, photo: TEXTS.legible };
+const heading = computed(() => {
+  const note = fields.hasNewCode ? TEXTS.copyAgain : TEXTS.copy;
+  return { sender: STEP_TEXTS.whichFlat, note, photo: TEXTS.legible }[steps.current];
+});
 </script>
 
 <template>
@@ -199,7 +207,7 @@ const HEADINGS = { sender: STEP_TEXTS.whichFlat, note: TEXTS.copy, photo: TEXTS.
     class="register"
     :steps="steps"
     :title="SHARED_TEXTS.title"
-    :heading="HEADINGS[steps.current]"
+    :heading="heading"
     :action="steps.current === 'photo' ? TEXTS.submit : undefined"
     :is-busy="photos.isBusy || isSendingProof"
     :leave="leave"
@@ -249,6 +257,14 @@ const HEADINGS = { sender: STEP_TEXTS.whichFlat, note: TEXTS.copy, photo: TEXTS.
       <UploadQueueNote v-if="steps.isSending" />
     </template>
 
+    <template v-if="registration && steps.current !== 'sender'" #above>
+      <div class="row register-owner">
+        <OwnerLine class="grow" :registration="registration" />
+        <button type="button" class="quiet" :disabled="steps.isSending" @click="steps.redo('sender')">
+          {{ t(STEP_TEXTS.change) }}
+        </button>
+      </div>
+    </template>
     <template v-if="registration && steps.current === 'photo'" #aside>
       <CameraButton :registration="registration" :label="SHARED_TEXTS.retake" @taken="showPhoto" />
     </template>

@@ -16,6 +16,7 @@ import LiveStatus from './LiveStatus.vue';
 import ReceiptStatus from './ReceiptStatus.vue';
 import { changeWay, leave, refresh, withdraw, type Enrolment, type Registration, type Registry } from './registry.ts';
 import RetakeStatus from './RetakeStatus.vue';
+import { announceNewCode } from './view.ts';
 import { TEXTS as SHARED_TEXTS } from './words.ts';
 
 const { registry, registration, afterLeaving } = defineProps<{
@@ -70,6 +71,7 @@ const restart = (): Promise<void> =>
     // A returned registration would otherwise stay on the reviewers' list, with its photo.
     await (registration.enrolment.stage === 'rejected' ? withdraw : leave)(registry, registration);
     afterLeaving('start');
+    if (registration.enrolment.has_photo) announceNewCode();
   });
 
 const confirm = (): Promise<void> =>
@@ -78,6 +80,11 @@ const confirm = (): Promise<void> =>
     await (isWithdrawal ? withdraw : leave)(registry, registration);
     afterLeaving(isWithdrawal ? 'withdrawn' : 'list');
   });
+
+/** The event for opening can arrive after her next tap. */
+function cancelIfClosed({ target }: Event): void {
+  if (!(target as HTMLDetailsElement).open) confirming.value = undefined;
+}
 
 /** WeChat keeps a page open for days. If this fails, the last known status stays. */
 function refreshIfVisible(): void {
@@ -110,7 +117,7 @@ const SCREENS = { ended: EndedStatus, retake: RetakeStatus, live: LiveStatus, re
       />
       <GoRow :icon="House" :label="SHARED_TEXTS.home" href="#/" />
     </div>
-    <FoldPart class="small" :title="t(TEXTS.manage)" :icon="Ellipsis" @toggle="confirming = undefined">
+    <FoldPart class="small" :title="t(TEXTS.manage)" :icon="Ellipsis" @toggle="cancelIfClosed">
       <template v-if="confirming">
         <p role="alert">{{ t(confirming === 'remove' ? TEXTS.removeEffect : TEXTS.withdrawEffect) }}</p>
         <button type="button" class="button danger" :disabled="sending" @click="confirm">

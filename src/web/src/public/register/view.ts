@@ -23,6 +23,9 @@ export function clearForm(): void {
   discardHeldPhotos(FORM_DRAFT);
 }
 
+/** Makes the next form say that the owner's old note is of no use. */
+export const announceNewCode = (): void => suggestDraft(location.pathname, FORM_DRAFT, { hasNewCode: true });
+
 const BALLOT_KEY = 'yepiao.register.ballot';
 
 /** Notes that this tab came from a poll's voting page, which still has the owner's slip. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The frame of one step: its progress bar, heading and button. The `aside` slot sits beside the heading, and `agree`
- * right above the button. `privacy` replaces the privacy link, and `action` the button.
+ * The frame of one step: its progress bar, heading and button. The `above` and `aside` slots sit by the heading, and
+ * `agree` right above the button. `privacy` replaces the privacy link, and `action` the button.
  */
 import { useHead } from '../../base/frame.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -52,6 +52,7 @@ function submit(event: Event): void {
     <div class="step-bar" aria-hidden="true">
       <b v-for="position in steps.count" :key="position" :class="{ solid: position <= steps.position }" />
     </div>
+    <slot name="above" />
     <div class="step-head">
       <FocusedHeading :key="steps.current">{{ t(heading) }}</FocusedHeading>
       <slot name="aside" />

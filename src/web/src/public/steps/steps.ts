@@ -35,6 +35,8 @@ export interface Steps<Name extends string = string> {
   next(this: void): Promise<void>;
   /** Opens another step, which then returns to the current one. */
   edit(this: void, name: Name): void;
+  /** Opens an earlier step, after which every later one comes again. */
+  redo(this: void, name: Name): void;
   /** Removes the steps from the history, for a form that is closed without being submitted. */
   finish(this: void): void;
 }
@@ -98,9 +100,9 @@ export function useSteps<Name extends string>(
     show(pushed);
   }
 
-  function edit(name: Name): void {
+  function reopen(name: Name, isDetour: boolean): void {
     form.clear();
-    push(name, true);
+    push(name, isDetour);
   }
 
   const { hash } = location;
@@ -178,7 +180,8 @@ export function useSteps<Name extends string>(
     isSending: form.sending,
     back: computed(() => (entry.value.depth > 0 || index.value > 0 ? goBack : undefined)),
     next,
-    edit,
+    edit: (name: Name) => reopen(name, true),
+    redo: (name: Name) => reopen(name, false),
     finish,
   });
 }

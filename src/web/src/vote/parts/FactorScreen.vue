@@ -7,7 +7,7 @@ import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import { APART } from '../kept.ts';
-import { OfficialPart, OtherWays, StandingPart, WitnessNames } from '../later.ts';
+import { OfficialPart, OtherWays, RegisterRow, StandingPart, WitnessNames } from '../later.ts';
 import { checkConfirmation, confirm, listSlipOwners, refreshOwners, sendCode, serialShown, state } from '../voting.ts';
 import { W } from '../words.ts';
 import { guarding } from './guarding.ts';
@@ -32,6 +32,7 @@ const isLookingForCheck = ref(acceptsChecks && state.owners?.length !== 0);
 /** A voter who can get no code is offered the registration first. */
 const offersCheck = ref(ways.value.length === 0 || (acceptsChecks && !service.isTour && !isCompany.value && (!ways.value.includes('sms') || state.session?.lacks_phone === true)));
 const showsCheck = computed(() => offersCheck.value && way.value === 'witness');
+const isRegistered = computed(() => listSlipOwners().length > 0);
 const typed = ref('');
 const incomplete = ref(false);
 const field = ref<InstanceType<typeof CodeField>>();
@@ -126,6 +127,7 @@ tick();
   <template v-else>
     <TitleLine v-if="!showsCheck">{{ say(way === 'witness' ? W.witness : way === 'official' ? W.officialTitle : W.prove) }}</TitleLine>
     <StandingPart v-else-if="state.poll" :poll="state.poll" is-screen />
+    <StandingPart v-if="state.poll && !showsCheck && isRegistered" :poll="state.poll" is-optional />
 
     <ProblemPart v-if="problem" :problem="problem" :words="way === 'digits' && problem.code === 'code_wrong' ? say(W.digitsWrong) : problem.message" />
 
@@ -166,8 +168,9 @@ tick();
       <HelperPart :poll="state.poll" />
     </template>
 
-    <StandingPart v-if="state.poll && !showsCheck && listSlipOwners().length > 0" :poll="state.poll" is-optional />
-    <OtherWays v-if="state.poll && way === 'sms'" :community="state.poll.community" :poll="state.poll.id" :contact="state.poll.contact" />
+    <OtherWays v-if="state.poll && way === 'sms'" :community="state.poll.community" :poll="state.poll.id" :contact="state.poll.contact">
+      <RegisterRow v-if="acceptsChecks && !isRegistered && !service.isTour" :poll="state.poll" />
+    </OtherWays>
     <button v-if="way !== 'witness' && ways.includes('witness') && !service.isTour" type="button" class="button" @click="choose('witness')">{{ say(W.witness) }}</button>
     <OtherWays v-if="state.poll && way === 'witness' && !showsCheck && ways.includes('sms')" :community="state.poll.community" :poll="state.poll.id" />
     <button v-if="way !== 'sms' && ways.includes('sms') && !state.session?.lacks_phone" type="button" class="quiet" @click="choose('sms')">{{ say(W.bySms) }}</button>

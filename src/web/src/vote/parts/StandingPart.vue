@@ -21,6 +21,7 @@ const { poll } = defineProps<{
 const TEXTS = {
   optionalTitle: bilingual('名册上没有您现在的手机号？', 'Is your current number not on the roll?'),
   optional: bilingual('登记一次，投票时就不用收验证码。', 'Register once, and you can vote without an SMS code.'),
+  meanwhile: bilingual('也可以照下面的办法投票。', 'Or vote now, as shown below.'),
   otherFlat: bilingual('再登记一位业主', 'Register another owner'),
   samePhone: bilingual(
     '登记过的，请用当时那部手机扫通知单。当时用的微信，就还用微信。',
@@ -33,6 +34,8 @@ const standing = computed(() => {
   const isServiceLink = state.screen === 'factor' && state.session?.levels.length === 0;
   return isServiceLink && owners.length === 0 ? OTHER_PHONES_LINK : findStanding(owners, poll);
 });
+/** Whether the card sits above another way to prove who she is, which must stay in sight. */
+const isAsked = computed(() => state.screen === 'factor');
 const cards = computed(() => listStandings(listSlipOwners(), poll));
 
 // If a request fails, the last standing stays on the screen until the next one succeeds.
@@ -62,16 +65,21 @@ onBeforeUnmount(() => window.removeEventListener('pageshow', refresh));
   </template>
   <template v-else-if="state.owners">
     <div v-for="({ title, text, action, owner, number }, index) in cards" :key="index" class="card" role="status">
-      <p v-if="owner" class="soft small last">{{ t(nameFlat(owner)) }} <span lang="zh-CN">{{ owner.name }}</span></p>
+      <p v-if="owner && !isAsked" class="soft small last">
+        {{ t(nameFlat(owner)) }}
+        <span lang="zh-CN">{{ owner.name }}</span>
+      </p>
       <p v-if="isOptional && !owner">
         <b>{{ t(TEXTS.optionalTitle) }}</b>
         <br />{{ t(TEXTS.optional) }}
       </p>
       <p v-else>
         <b>{{ t(title) }}</b>
-        <br />{{ t(text) }}
+        <br />{{ t(text) }}<template v-if="isAsked">
+          <br />{{ t(TEXTS.meanwhile) }}
+        </template>
       </p>
-      <RegisterLink v-if="action" class="button" :class="{ main: !isOptional && !owner }" :poll="poll" :number="number">
+      <RegisterLink v-if="action && owner" :class="isAsked ? 'quiet' : 'button'" :poll="poll" :number="number">
         {{ t(action) }}
       </RegisterLink>
     </div>

@@ -23,6 +23,8 @@ const isLapsed = computed(() => trouble.value.code === 'not_open_yet' && state.p
 const isEarly = computed(() => trouble.value.code === 'not_open_yet' && !isLapsed.value);
 const mayGetCode = computed(() => (state.session ? state.session.levels.includes('sms') && !state.session.lacks_phone : hasSms()));
 const lacksOwner = computed(() => ['owner_unknown', 'owner_deceased'].includes(trouble.value.code));
+const offersRegistration = computed(() => isEarly.value && state.poll?.identity_checks !== undefined);
+const leadsToForm = computed(() => offersRegistration.value && state.owners !== undefined && listSlipOwners().length === 0);
 const words = computed((): Words => {
   const { code, refused } = trouble.value;
   const own = TROUBLES[isLapsed.value ? 'never_began' : code];
@@ -78,7 +80,7 @@ async function retry(): Promise<void> {
       <TrackerPart v-if="denial" :tracker="state.session?.counts?.tracker" />
     </div>
     <p v-if="hasNoBallot">{{ say(W.noBallotHint) }}</p>
-    <StandingPart v-if="isEarly && state.poll?.identity_checks !== undefined" :poll="state.poll" :is-optional="mayGetCode" />
+    <StandingPart v-if="offersRegistration && state.poll" :poll="state.poll" :is-optional="mayGetCode" />
     <p>{{ say(words.next) }}</p>
     <NewOwnerLink v-if="isEarly && state.poll" :poll="state.poll" />
     <p v-if="minutes > 1">{{ say(W.soon) }} {{ minutes }} {{ say(W.minutes) }}</p>
@@ -88,11 +90,11 @@ async function retry(): Promise<void> {
       <button v-if="denial" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
       <button v-if="trouble.retry" type="button" class="button main" :disabled="trying" @click="retry">{{ say(W.again) }}</button>
       <button v-else-if="trouble.evidence" type="button" class="button main" @click="saveReceipt(trouble.evidence)">{{ say(W.file) }}</button>
-      <RegisterLink v-else-if="state.poll && lacksOwner" class="button main" :poll="state.poll">{{ say(W.register) }}</RegisterLink>
+      <RegisterLink v-else-if="state.poll && (lacksOwner || leadsToForm)" class="button" :class="{ main: lacksOwner || !mayGetCode }" :poll="state.poll">{{ say(W.register) }}</RegisterLink>
       <a v-else class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
     </div>
     <a v-if="poll && ['no_slip', 'slip_void'].includes(trouble.code)" class="button" :href="`/p/${poll}#/request`">{{ say(W.newSlip) }}</a>
-    <a v-if="poll && hasOwnWay" class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
+    <a v-if="poll && (hasOwnWay || leadsToForm)" class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
     <a v-if="state.poll && !hasOwnWay" class="quiet" :href="`/e/${state.poll.community}`">{{ say(W.estatePage) }}</a>
     <HelperPart v-if="words.helper || hasNoBallot" :poll="state.poll" />
     <p v-if="number" class="soft small">{{ say(W.number) }}{{ number }}</p>

@@ -135,7 +135,7 @@ const pollProblem = usePolling(async () => {
         <span class="soft">{{ t(TEXTS.tenMinutes) }}</span>
       </p>
       <p v-if="pollProblem" class="panel warn small" role="alert">{{ pollProblem.message }}</p>
-      <LiveCode :offer="offerQuery.value" :serial="request.serial" :barred="[]" />
+      <LiveCode :offer="offerQuery.value" :serial="request.serial" />
     </template>
     <template v-else>
       <p class="small soft">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The digits and QR code of a live check, and whom to show them to. The slot comes before the footer. */
 import { Phone } from 'lucide';
-import { t } from '../../../i18n/index.ts';
+import { t, type Bilingual } from '../../../i18n/index.ts';
 import AppIcon from '../../parts/AppIcon.vue';
 import QrCode from '../../QrCode.vue';
 import './check.css';
@@ -12,8 +12,10 @@ defineProps<{
   offer: CheckOffer;
   /** Empty until the server has issued it. */
   serial: string;
-  /** The staff whose check would not help this owner. */
-  barred: readonly string[];
+  /** Replaces the names of the offer's witnesses. */
+  who?: Bilingual;
+  /** Whether the owner may be far away, and need not go anywhere. */
+  isRemote?: boolean;
 }>();
 </script>
 
@@ -27,8 +29,8 @@ defineProps<{
   </div>
   <dl class="panel small check-facts">
     <dt>{{ t(TEXTS.who) }}</dt>
-    <dd>{{ t(nameWitnesses(offer, barred)) }}</dd>
-    <template v-if="offer.contact">
+    <dd>{{ t(who ?? nameWitnesses(offer)) }}</dd>
+    <template v-if="offer.contact && !isRemote">
       <dt>{{ t(TEXTS.where) }}</dt>
       <dd lang="zh-CN">{{ offer.contact.place }}</dd>
     </template>
@@ -36,8 +38,10 @@ defineProps<{
       <dt>{{ t(TEXTS.when) }}</dt>
       <dd lang="zh-CN">{{ offer.contact.hours }}</dd>
     </template>
-    <dt>{{ t(TEXTS.bring) }}</dt>
-    <dd>{{ t(TEXTS.idAndPhone) }}</dd>
+    <template v-if="!isRemote">
+      <dt>{{ t(TEXTS.bring) }}</dt>
+      <dd>{{ t(TEXTS.idAndPhone) }}</dd>
+    </template>
   </dl>
   <slot />
   <div v-if="offer.contact" class="foot">
