@@ -37,10 +37,16 @@ async function sendPhoto(program: Program, { number, key }: Registration): Promi
   });
 }
 
-async function register(office: Office, room: string, name: string, way = 'photo'): Promise<Registration> {
+async function register(
+  office: Office,
+  room: string,
+  name: string,
+  way = 'photo',
+  phone?: string,
+): Promise<Registration> {
   const { program, community } = office;
   const registration = await program.ok<Registration>('POST', `/api/v1/public/communities/${community}/claims`, {
-    body: { unit: { building: '3', stair: '2', room }, name, way },
+    body: { unit: { building: '3', stair: '2', room }, name, way, ...(phone && { phone }) },
   });
   if (way === 'photo') await sendPhoto(program, registration);
   return registration;
@@ -221,6 +227,11 @@ test('a supervisor compares a repeat, overrules and undoes, but cannot change th
   const { page, complaints } = await sitDown(browser, program, supervisor, `/c/${community}/claims`);
   await waitForPhotoOf(page, '丁建国');
   expect(await inSight(page.getByRole('img', { name: /^(?:这|上)次的照片$/ }))).toBe(2);
+  const warning = await page.getByText('这位业主登记过。请比一比').boundingBox();
+  const photo = await page.getByRole('img', { name: '这次的照片' }).boundingBox();
+  expect(warning?.y).toBeLessThan(photo?.y ?? 0);
+  await expect(page.getByText('没有别的手机在用')).toHaveCount(0);
+  await expect(page.locator('.claim-queue [aria-current=true]')).toContainText('再次登记');
   await inspect(page, 'claim-repeat');
   await page.getByRole('button', { name: '看不清', exact: true }).click();
 
@@ -229,7 +240,9 @@ test('a supervisor compares a repeat, overrules and undoes, but cannot change th
   await expect(page.getByRole('button', { name: '加一位共有人' })).toHaveCount(0);
 
   await page.getByText('退回了 1').click();
-  await page.getByText('已退回：看不清').waitFor();
+  await expect(page.locator('.claim-card footer .tag')).toHaveText('已退回：看不清');
+  await expect(page.getByRole('group', { name: '退回：' })).toHaveCount(0);
+  await inspect(page, 'claim-rejected');
   await findApproval(page).click();
   await page.getByRole('link', { name: '3栋2单元101 已通过' }).waitFor();
   expect(await readStatus(office, repeat)).toBe('enrolled');
@@ -296,6 +309,87 @@ test('two live approvals take six actions, and another owner’s digits are refu
   await second.getByRole('button', { name: '不是本人，退回' }).click();
   await second.getByText('3栋2单元102 已退回').waitFor();
   expect(await readStatus(office, other)).toBe('other_holder');
+  expect(complaints).toEqual([]);
+});
+
+test('a phone shows the photo, what to compare and the decision without scrolling', async ({ browser, program }) => {
+  const office = await openOffice(program, ROWS);
+  for (const [room, name] of OWNERS) await register(office, room, name);
+  const { page } = await sitDown(browser, program, office.member);
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto(`${program.url}/desk#/c/${office.community}/claims`);
+
+  async function expectWholeReview(name: string): Promise<void> {
+    await waitForPhotoOf(page, name);
+    expect(await inSight(page.locator('.claim-card').locator('h2, img, strong, footer button')), name).toBe(10);
+  }
+
+  await expectWholeReview('丁建国');
+  await findApproval(page).click();
+  await expectWholeReview('王桂兰');
+  await page.getByRole('link', { name: '3栋2单元402' }).click();
+  await expectWholeReview('周德海');
+});
+
+test('the applicant’s own number arranges a video call, and never an approval by call', async ({
+  browser,
+  program,
+}) => {
+  const office = await openOffice(program, [...ROWS, `3,2,501,80,林小满,${idNumber(9)},`]);
+  const queue = `/c/${office.community}/claims`;
+  const unreachable = await register(office, '501', '林小满', 'no_slip', '13911111111');
+  const moved = await register(office, '101', '丁建国', 'no_slip', '13922222222');
+
+  const { page, complaints } = await sitDown(browser, program, office.member, `${queue}?claim=${unreachable.number}`);
+  const numbers = page.locator('.claim-card a[href^="tel:"]');
+  const approvalByCall = page.getByRole('button', { name: '电话核对，是本人' });
+  await page.getByText(/业主的页面上写着找谁约[^]*打这个电话不算核对/).waitFor();
+  await expect(numbers).toHaveText(['13911111111']);
+  await expect(approvalByCall).toHaveCount(0);
+  await inspect(page, 'claim-video');
+
+  await page.getByRole('link', { name: '3栋2单元101' }).click();
+  await approvalByCall.waitFor();
+  await expect(numbers).toHaveText(['13900000001']);
+  await inspect(page, 'claim-call');
+  await page.getByRole('button', { name: '改约视频' }).click();
+  await expect(numbers).toHaveText(['13922222222']);
+  await expect(approvalByCall).toHaveCount(0);
+
+  await page.keyboard.insertText(await showDigits(office, moved));
+  await page.getByRole('button', { name: '视频核对，是本人' }).click();
+  await page.getByText('王小明 · 视频').waitFor();
+  expect(complaints).toEqual([]);
+});
+
+test('an approval that awaits a live check can be undone, but not by the chair who is barred from it', async ({
+  browser,
+  program,
+}) => {
+  const office = await openOffice(program, ROWS);
+  const absent = await register(office, '101', '丁建国');
+  await approveOldest(office, office.member);
+  await program.ok('PUT', `/api/v1/public/claims/${absent.number}/way`, {
+    body: { way: 'no_slip' },
+    headers: { 'Yepiao-Secret': absent.key },
+  });
+  const screen = `/c/${office.community}/claims?claim=${absent.number}`;
+
+  const { page: chairsPage } = await sitDown(browser, program, office.chair, screen);
+  await expect(chairsPage.locator('.live-check .panel')).toContainText('通知单由负责人打印');
+  await expect(chairsPage.locator('.claim-card').locator('input, button, a[href^="tel:"]')).toHaveCount(0);
+  await inspect(chairsPage, 'claim-barred');
+
+  const { page, complaints } = await sitDown(browser, program, office.member, screen);
+  await page.getByLabel('业主念的 12 位数字').waitFor();
+  await inspect(page, 'claim-live-approved');
+  await page.getByRole('button', { name: '撤销这个登记' }).click();
+  await page.getByRole('dialog').getByLabel('对不上').check();
+  await page.getByRole('dialog').getByRole('button', { name: '撤销这个登记' }).click();
+  await page.getByText('已退回：对不上').waitFor();
+  await page.getByText('退回了 1').waitFor();
+  await expect(page.getByText('等电话或视频核对')).toHaveCount(0);
+  expect(await readStatus(office, absent)).toBe('other_holder');
   expect(complaints).toEqual([]);
 });
 
@@ -439,7 +533,7 @@ test('a registration starts the roll, and the chair completes it without names',
 
   const { page, complaints, close } = await sitDown(browser, program, chair, `/c/${community}/claims`);
   const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).last().click();
-  await page.getByText('还没有名册。确认时').waitFor();
+  await page.getByText('还没有名册，请照产权证明').waitFor();
   await expect(page.getByRole('button', { name: '确认，看下一份' })).toBeEnabled();
   await page.keyboard.type('80');
   await page.keyboard.press('Enter');

@@ -97,10 +97,17 @@ async function finishLiveCheck(): Promise<void> {
 
 const heading = useTemplateRef<HTMLElement>('heading');
 onMounted(() => heading.value?.focus({ preventScroll: true }));
+
+/** In a single column, the page's header would push the decision off the screen, and the queue is below the card. */
+const card = useTemplateRef<HTMLElement>('card');
+function fillNarrowScreen(): void {
+  if (matchMedia('(max-width: 1000px)').matches) card.value?.scrollIntoView();
+}
+watch(details, fillNarrowScreen, { once: true, flush: 'post' });
 </script>
 
 <template>
-  <section class="card review-card claim-card" :class="work && `for-${work}`">
+  <section ref="card" class="card review-card claim-card" :class="work && `for-${work}`">
     <header>
       <h2 ref="heading" tabindex="-1">{{ t(question) }}</h2>
       <span class="soft grow keep">{{ groupedSerial(claim.number) }}</span>

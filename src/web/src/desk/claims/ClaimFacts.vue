@@ -20,10 +20,8 @@ const idEndings = computed<string[]>(() => {
 });
 
 const isOnlyIdentity = computed<boolean>(() => work === 'photo' || work === 'live');
-/** A call counts only on the roll's number, so the applicant's own must not stand beside it. */
-const showsPhone = computed<boolean>(() =>
-  work === 'photo' ? details.claim.state === 'rejected' : !details.enrolment?.number_to_call,
-);
+/** A live check shows the applicant's number itself, because a call to it must not count as one. */
+const showsPhone = computed<boolean>(() => (work === 'photo' ? details.claim.state === 'rejected' : work !== 'live'));
 </script>
 
 <template>
@@ -73,10 +71,10 @@ const showsPhone = computed<boolean>(() =>
           </strong>
         </dd>
       </div>
-      <div v-if="work === 'photo'">
+      <div v-if="work !== 'record'">
         <dt>{{ t(PHOTO_TEXTS.idCard) }}</dt>
         <dd><strong>{{ t(PHOTO_TEXTS.original) }}</strong></dd>
-        <dd><small>{{ t(PHOTO_TEXTS.noCopies) }}</small></dd>
+        <dd v-if="work === 'photo'"><small>{{ t(PHOTO_TEXTS.noCopies) }}</small></dd>
       </div>
     </template>
 

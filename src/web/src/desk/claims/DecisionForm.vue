@@ -45,6 +45,7 @@ const isRejecting = computed(() => isRejection(fields.value));
 
 /** A flat that is on the roll cannot be added, and one that is not has no owners to change. */
 function isApplicable({ value }: Decision): boolean {
+  if (value === 'nothing_to_change' && !details.on_roll) return false;
   if (isRejection(value)) return details.claim.state === 'open' && !details.enrolment?.photo_hidden;
   if (!mayChangeRoll) return false;
   if (value === 'identifies') return details.is_owner_unknown;

@@ -32,6 +32,14 @@ const approvals = computed(() =>
 );
 const needed = computed<number>(() => (enrolment.way === 'no_slip' ? 2 : 1));
 
+/** The applicant chose this number, so it never shares the screen with the approval by call. */
+const ownNumber = computed<string>(() => {
+  const phone = looked.value.claimant?.phone ?? '';
+  return phone === enrolment.number_to_call ? '' : phone;
+});
+const hasGivenUpCalling = ref(false);
+const numberToCall = computed(() => (hasGivenUpCalling.value ? undefined : enrolment.number_to_call));
+
 const entered = ref('');
 const serial = computed(() => readSerial(entered.value));
 /** The owner to whom the entered digits belong. */
@@ -73,7 +81,13 @@ const reject = (): Promise<void> =>
   });
 
 const field = useTemplateRef<{ focus: (options?: FocusOptions) => void }>('field');
-onMounted(() => field.value?.focus({ preventScroll: true }));
+const focusField = (): void => field.value?.focus({ preventScroll: true });
+onMounted(focusField);
+
+function giveUpCalling(): void {
+  hasGivenUpCalling.value = true;
+  focusField();
+}
 </script>
 
 <template>
@@ -88,16 +102,27 @@ onMounted(() => field.value?.focus({ preventScroll: true }));
     <p v-if="hasConfirmed" class="panel good" role="status">{{ t(LIVE_TEXTS.askColleague) }}</p>
     <p v-else-if="enrolment.live_barred" class="panel">{{ t(enrolment.live_barred) }}</p>
     <template v-else>
-      <p v-if="enrolment.number_to_call" class="note">
+      <p v-if="numberToCall" class="note">
         <AppIcon :icon="Phone" />
         <span>
           {{ t(LIVE_TEXTS.call) }}<br />
-          <a class="number-to-call" :href="`tel:${enrolment.number_to_call}`">{{ enrolment.number_to_call }}</a>
+          <a class="number-to-call" :href="`tel:${numberToCall}`">{{ numberToCall }}</a>
         </span>
       </p>
       <p class="note">
-        <AppIcon :icon="Video" />{{ t(enrolment.number_to_call ? LIVE_TEXTS.orVideo : LIVE_TEXTS.onlyVideo) }}
+        <AppIcon :icon="Video" />
+        <span>
+          {{ t(enrolment.number_to_call ? LIVE_TEXTS.orVideo : LIVE_TEXTS.onlyVideo) }}<br />
+          {{ t(LIVE_TEXTS.ownerCalls) }}
+          <template v-if="ownNumber && !numberToCall">
+            <br />{{ t(LIVE_TEXTS.arrange) }}
+            <a :href="`tel:${ownNumber}`">{{ ownNumber }}</a>
+          </template>
+        </span>
       </p>
+      <button v-if="ownNumber && numberToCall" type="button" class="quiet" @click="giveUpCalling">
+        {{ t(LIVE_TEXTS.showOwnNumber) }}
+      </button>
 
       <form @submit.prevent="lookUp">
         <CodeField
@@ -114,7 +139,7 @@ onMounted(() => field.value?.focus({ preventScroll: true }));
       <FormProblem :problem="problem" />
       <div>
         <button
-          v-if="enrolment.number_to_call"
+          v-if="numberToCall"
           type="button"
           class="button main"
           :disabled="!isThisOwner || sending"
@@ -125,7 +150,7 @@ onMounted(() => field.value?.focus({ preventScroll: true }));
         <button
           type="button"
           class="button"
-          :class="{ main: !enrolment.number_to_call }"
+          :class="{ main: !numberToCall }"
           :disabled="!isThisOwner || sending"
           @click="confirm('video')"
         >

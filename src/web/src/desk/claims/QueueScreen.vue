@@ -88,6 +88,7 @@ async function advance(decided: Claim, outcome: Outcome): Promise<void> {
   const queue = queueQuery.value;
   if (!queue) return;
 
+  const hasChangedRoll = outcome === 'confirmed' || (outcome !== 'rejected' && entry.value?.is_listed === false);
   const next = part.value === 'rejected' ? findOldest(queue) : pickFirst(listFollowing(queue, decided.number));
   queueQuery.value = applyOutcome(queue, decided, outcome);
   previous.value = { claim: decided, outcome };
@@ -95,8 +96,8 @@ async function advance(decided: Claim, outcome: Outcome): Promise<void> {
 
   // More may have arrived, and the server sends only the beginning of a long queue.
   if (!next) await reload();
-  // A change of the roll can create a task for a second reviewer.
-  if (!next || outcome === 'confirmed') await loadWork();
+  // A change of the roll can create a task for a second reviewer, or complete the task to create a roll.
+  if (!next || hasChangedRoll) await loadWork();
 }
 
 /** A colleague is working on the same queue, so this copy probably has more that are already decided. */

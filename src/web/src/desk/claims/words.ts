@@ -67,12 +67,12 @@ export const TEXTS = {
   certificate: bilingual('权证号', 'certificate'),
   share: bilingual('份额', 'share'),
   noRoll: bilingual(
-    '还没有名册。确认时请照产权证明填面积。',
+    '还没有名册，请照产权证明填面积。',
     'There is no roll yet. To approve, enter the area from the title deed.',
   ),
   notOnRoll: bilingual(
-    '名册上没有这一户。请先看房号是不是写错了。',
-    'This flat is not on the roll. Check first whether the address is mistyped.',
+    '名册上没有这一户，请照证明核对房号。',
+    'This flat is not on the roll. Check its address against the proof of ownership.',
   ),
   ownerUnknown: bilingual('业主不详', 'Owner unknown'),
   flat: bilingual('看这一户，或更正面积', 'See the flat, or correct its area'),
@@ -142,6 +142,15 @@ export const LIVE_TEXTS = {
     '这位业主不能用电话核对。请视频：让业主露脸，出示身份证原件，不要遮挡。',
     'A phone call does not count for this owner. Use video, and ask her to show her face and her uncovered ID card.',
   ),
+  ownerCalls: bilingual(
+    '视频用微信等软件打。业主的页面上写着找谁约。',
+    'Use WeChat or another app for the video call. The owner’s page tells her which staff to ask for one.',
+  ),
+  arrange: bilingual(
+    '您也可以打登记人自己留的电话约视频。打这个电话不算核对：',
+    'You can also arrange it on the number that the applicant gave. A call to this number is not a check:',
+  ),
+  showOwnNumber: bilingual('名册上的号码打不通？改约视频', 'No answer on the roll’s number? Arrange a video call'),
   serial: bilingual('业主念的 12 位数字', 'The 12 digits that the owner reads out'),
   serialHint: bilingual('请业主打开登记的页面，照着念。', 'She finds them on her registration’s page.'),
   otherOwner: (flat: Bilingual, name: string): Bilingual =>
