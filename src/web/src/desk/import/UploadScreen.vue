@@ -5,23 +5,29 @@ import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type RowOf } from '../../base/query.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
 import { readWhole } from '../whole.ts';
-import { isInGroup, loadWork, usePlace } from '../work.ts';
+import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
 import DiscardDialog from './DiscardDialog.vue';
 import FilePicker from './FilePicker.vue';
 import { fileNames, sendRoll } from './files.ts';
 import './import.css';
+import InviteOwners from './InviteOwners.vue';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const router = useRouter();
 const context = usePlace();
 const mayDecide = computed(() => isInGroup(context.community.value));
+const mayInviteOwners = computed(() => {
+  const isRollMissing = tasksOf(context.community.value)?.tasks.some(({ kind }) => kind === 'roll_missing');
+  return isRollMissing && mayDecide.value && hasPublicAddress() && !context.community.value?.rehearsal_of;
+});
 
 const imports = useQuery(() =>
   readWhole((cursor) =>
@@ -79,6 +85,7 @@ async function onDiscarded(): Promise<void> {
     </p>
     <p v-if="template.problem.value" class="complaint" role="alert">✗ {{ template.problem.value.message }}</p>
   </section>
+  <InviteOwners v-if="mayInviteOwners" :community="community" />
   <AskedPart :asked="imports">
     <section v-if="unfinishedImports.length > 0" class="card">
       <h2>{{ t(TEXTS.unfinished) }}</h2>

@@ -105,7 +105,7 @@ const ENTER_ADDRESS: ManualAnswer = { name: bilingual('填房号', 'Enter the fl
 const WITHOUT_NUMBER = bilingualIf(
   hasSms,
   bilingual(
-    '没有号码也能投票：开通了短信的，凭名册上的手机号收验证码，否则当面看证件；同名的业主，导入后会请您核对是不是同一个人',
+    '没有号码也能投票：开通了短信的，凭名册上的手机号收验证码，否则核对证件；同名的业主，导入后会请您核对是不是同一个人',
     'Owners without an ID number can vote using an SMS code, if available, or by showing their ID. You will be asked whether owners who share a name are one person',
   ),
   bilingual(

@@ -58,11 +58,16 @@ export const TEXTS = {
   ),
   reading: bilingual('正在读取', 'Reading'),
   noFile: bilingual(
-    '还没有名册？下载空白表，自己填或者请人填。不知道姓名，只填房号和面积也可以：',
-    'No roll yet? Fill in the blank spreadsheet, or ask someone else to. Flats and areas are enough if you have no names:',
+    '没有现成的文件？下载空白表，自己填或者请人填。不知道姓名，只填房号和面积也可以：',
+    'No file yet? Fill in the blank spreadsheet, or ask someone else to. Flats and areas are enough if you have no names:',
   ),
   template: bilingual('下载空白表', 'Download the template (in Chinese)'),
   templateName: bilingual('业主名册空白表', 'roll'),
+  noSheet: bilingual('什么表都没有？请业主自己登记', 'No spreadsheet at all? Ask the owners to register'),
+  inviteOwners: bilingual(
+    '把登记的链接发给业主。在“核对登记”里确认过的房屋，就进名册。表决以前，还要填全小区的总套数和总面积，并导入其余房屋的房号和面积。',
+    'Send the owners the link. The flats that you approve under “Registrations” make up the roll. Before any vote, you must enter the official totals and import the numbers and areas of the remaining flats.',
+  ),
   unfinished: bilingual('没做完的', 'Unfinished imports'),
   continueReview: bilingual('接着核对', 'Continue checking'),
   uploaded: bilingual('上传', 'uploaded'),

@@ -35,8 +35,8 @@ const SIGNED = bilingual(
   'This poll uses signed paper ballots only. Each home gets one and signs it, so the tellers see each flat’s choices. The participation list is posted with the result.',
 );
 const NO_SMS = bilingual(
-  '本系统没有开通短信。用手机投票的业主，要请工作人员当面看一次身份证；印、送通知单的人不能核验，请两人一起上门。有人冒名投票时业主收不到提醒，所以参加名单和结果一起张贴。',
-  'This service sends no SMS. To vote by phone, each owner shows staff an ID card once. Whoever prints or delivers the slip cannot do that check, so visit in pairs. Owners are not warned if someone votes in their name, so the participation list is posted with the result.',
+  '本系统没有开通短信。用手机投票的业主要先登记，由没印、没送这户通知单的人核对身份证的照片。不认照片的表决（如选聘物业），要见面或视频核对。有人冒名投票时业主收不到提醒，所以参加名单和结果一起张贴。',
+  'This service sends no SMS. To vote by phone, each owner registers with a photo of her ID card, which is reviewed by someone who did not print or deliver her slip. Polls that accept no photos, such as those that hire the property company, need a check in person or by video. Owners are not warned if someone votes in their name, so the participation list is posted with the result.',
 );
 
 /** Lists the limitations that the chair should know about before publishing. Normally there are none. */

@@ -47,7 +47,7 @@ export const TEXTS = {
     'Another colleague must sign in with their own account and choose Review under Today. The new owner cannot vote until then.',
   ),
   approved: bilingual(
-    '复核通过。纸质选票请新业主签自己的名字；用手机投票的，先当面核验。原来的票或通知单不在新业主手里的，请补发。',
+    '复核通过。纸质选票请新业主签自己的名字；用手机投票的，要先核对身份。原来的票或通知单不在新业主手里的，请补发。',
     'Approved. The new owner signs a paper ballot in their own name, or needs an ID check to vote by phone. Issue a replacement if they do not have the flat’s ballot or slip.',
   ),
   declined: bilingual(

@@ -64,7 +64,7 @@ const save = (): Promise<void> =>
       :wrong="wrong['source']"
     />
     <div class="actions">
-      <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.save) }}</button>
+      <button type="submit" class="button" :class="{ main: !official }" :disabled="sending">{{ t(TEXTS.save) }}</button>
     </div>
   </form>
 </template>

@@ -24,19 +24,15 @@ const completeness = useQuery(() => loadCompleteness(community));
     <section v-else class="card">
       <h2>{{ t(TEXTS.heading) }}</h2>
       <p>{{ t(TEXTS.why) }}</p>
-      <TotalsForm
-        v-if="rolesIn(context.community.value).includes('chair')"
-        :community="community"
-        :official="value.official"
-        :parking-counts="value.parking_counts"
-        @saved="completeness.again()"
-      />
-      <p v-else>{{ t(value.official ? describeOfficialTotals(value.official) : TEXTS.notEntered) }}</p>
       <div aria-live="polite">
         <div v-if="value.gap" class="panel warn">
           <p>{{ t(value.gap) }}</p>
           <div class="actions">
-            <RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('roll/import', community)">
+            <RouterLink
+              v-if="isInGroup(context.community.value)"
+              class="button main"
+              :to="linkTo('roll/import', community)"
+            >
               {{ t(TEXTS.importFlats) }}
             </RouterLink>
             <RouterLink class="button" :to="linkTo('roll', community)">{{ t(TEXTS.seeRoll) }}</RouterLink>
@@ -47,6 +43,14 @@ const completeness = useQuery(() => loadCompleteness(community));
           <RouterLink :to="linkTo('', community)">{{ t(TEXTS.toToday) }}</RouterLink>
         </p>
       </div>
+      <TotalsForm
+        v-if="rolesIn(context.community.value).includes('chair')"
+        :community="community"
+        :official="value.official"
+        :parking-counts="value.parking_counts"
+        @saved="completeness.again()"
+      />
+      <p v-else>{{ t(value.official ? describeOfficialTotals(value.official) : TEXTS.notEntered) }}</p>
     </section>
   </AskedPart>
 </template>
