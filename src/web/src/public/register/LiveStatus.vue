@@ -60,9 +60,9 @@ const who = computed(() => {
 
   const names = witnesses.filter((name) => !barred.includes(name));
   if (names.length < APPROVALS_WITHOUT_SLIP) return TEXTS.anyTwo;
-  return names.length === APPROVALS_WITHOUT_SLIP
-    ? bilingual(names.join('和'), names.join(' and '))
-    : bilingual(`${names.join('、')}中的两位`, `Two of ${names.join(', ')}`);
+  if (names.length === APPROVALS_WITHOUT_SLIP)
+    return bilingual(`${names[0]}和${names[1]}`, `${names[0]} and ${names[1]}`);
+  return bilingual(`${names.join('、')}中的两位`, `Two of ${names.join(', ')}`);
 });
 </script>
 
