@@ -2241,10 +2241,11 @@ paths:
       - voting
       summary: Revoke an identity check, or all checks by one witness.
       description: |-
-        Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
+        Only the chair and supervisors may do this.
+        The owners are signed out and their voting sessions end. Ballots
         that have been cast stay counted unless you void them.
 
-        **Roles:** `chair`.
+        **Roles:** `chair`, `supervisor`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: voting_revoke_checks

@@ -50,6 +50,8 @@ pub(super) struct Backlog {
     last_timer: Option<Timer>,
     /// The time of the last check for expired personal data.
     erasure_checked_at: Option<Timestamp>,
+    /// Whether the database was too busy to clear its journal at that check.
+    is_journal_due: bool,
     /// The communities that the current pass has not reached yet.
     unchecked_communities: VecDeque<CommunityId>,
     /// Consultations that failed to close. They are retried once a minute, so that they do not
@@ -247,10 +249,17 @@ fn continue_erasure(service: &Service, backlog: &mut Backlog) {
     if is_check_due {
         backlog.erasure_checked_at = Some(now);
         update_terms(service);
-        let deletion = transaction::write(service, erasure::delete_expired);
-        if let Err(error) = deletion.and_then(|()| Ok(service.pool().clear_journal()?)) {
+        if let Err(error) = transaction::write(service, erasure::delete_expired) {
             report(service, Subject::Service, "expired data cannot be erased", &error);
         }
+    }
+
+    if is_check_due || backlog.is_journal_due {
+        let is_cleared = service.pool().try_clear_journal().unwrap_or_else(|error| {
+            report(service, Subject::Service, "expired data cannot be erased", &Error::from(error));
+            true
+        });
+        backlog.is_journal_due = !is_cleared;
     }
 
     if is_check_due && backlog.unchecked_communities.is_empty() {

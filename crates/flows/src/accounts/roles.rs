@@ -43,6 +43,8 @@ pub enum Permission {
     Attest,
     /// Check owners live. Only a witness ([`is_witness`]) may do so without a registration.
     CheckOwners,
+    /// Revoke the approvals of owners.
+    RevokeChecks,
     /// Print, issue, receive and count paper ballots, in polls for which the person was appointed.
     HandlePapers,
     /// Confirm and empty ballot boxes, and review envelopes. The chair can stand in for a teller.
@@ -131,7 +133,9 @@ pub const fn has_permission(role: Role, permission: Permission) -> bool {
     match permission {
         Permission::See | Permission::ReadRecord => true,
         Permission::SeeErasures => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
-        Permission::HoldErasure => matches!(role, Role::Chair | Role::Supervisor),
+        Permission::HoldErasure | Permission::RevokeChecks => {
+            matches!(role, Role::Chair | Role::Supervisor)
+        }
         Permission::SeeStaff => !matches!(role, Role::Canvasser),
         Permission::Change
         | Permission::Staff

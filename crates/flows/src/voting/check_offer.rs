@@ -223,6 +223,10 @@ pub fn list_reviewers(ctx: &mut Context<'_>, community: &CommunityId) -> Result<
     let mut staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?;
     staff.retain(|row| row.membership.role == Role::Member && !row.membership.property_staff);
 
+    if rolls::latest(ctx, community)?.is_none() {
+        return Ok(Vec::new());
+    }
+
     let Some(poll) = list_running_polls(ctx, community)?.pop() else {
         return Ok(staff.into_iter().map(|row| row.name).take(MAX_NAMED_WITNESSES).collect());
     };

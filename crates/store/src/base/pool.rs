@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use diesel::Connection as _;
+use diesel::RunQueryDsl as _;
 use diesel::connection::{
     InstrumentationEvent, SimpleConnection as _, get_default_instrumentation,
 };
@@ -184,15 +185,22 @@ impl Pool {
     }
 
     /// Empties SQLite's write-ahead log, which otherwise keeps the pages of deleted rows until they
-    /// happen to be overwritten. It gives up rather than make a voter wait for a long read.
-    pub fn clear_journal(&self) -> Result<()> {
+    /// happen to be overwritten. Returns false instead of making a voter wait for a reader.
+    pub fn try_clear_journal(&self) -> Result<bool> {
+        #[derive(diesel::QueryableByName)]
+        struct Checkpoint {
+            #[diesel(sql_type = diesel::sql_types::Bool)]
+            busy: bool,
+        }
+
         self.with_connection(|connection| {
-            let Connection::Sqlite(connection) = connection else { return Ok(()) };
-            let outcome = connection
-                .batch_execute("PRAGMA busy_timeout = 0; PRAGMA wal_checkpoint(TRUNCATE)");
+            let Connection::Sqlite(connection) = connection else { return Ok(true) };
+            connection.batch_execute("PRAGMA busy_timeout = 0")?;
+            let query = diesel::sql_query("PRAGMA wal_checkpoint(TRUNCATE)");
+            let checkpoint = query.get_result::<Checkpoint>(connection);
             connection
                 .batch_execute(&format!("PRAGMA busy_timeout = {}", self.timeout.as_millis()))?;
-            Ok(outcome?)
+            Ok(!checkpoint?.busy)
         })
     }
 

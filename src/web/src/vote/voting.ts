@@ -60,6 +60,8 @@ export const state = reactive({
   resumed: false,
   /** The session that the service opened for this slip. Nobody need be recognised in it yet. */
   session: undefined as CastSession | undefined,
+  /** Whether the link came from the service. This outlasts the session, for the receipt. */
+  slipless: false,
   /** The slip's flat. A signed ballot can be resumed without a session, so it is kept separately. */
   flat: undefined as Flat | undefined,
   /** Whether the voter was recognised. */
@@ -274,7 +276,8 @@ async function openSession(challenge?: Promise<Challenge>): Promise<void> {
   if (state.session.hindrance === 'owner_unknown' && state.session.is_owner_change_pending) throw new Refused('owner_change_pending', '', 409);
   if (state.session.hindrance !== undefined) throw new Refused(state.session.hindrance, '', 409);
   // A link that the service gave has no levels, because only the registered phone can confirm it.
-  if (state.session.levels.length === 0 && state.poll?.identity_checks === undefined) throw new Refused('nobody_confirms', '', 409);
+  state.slipless = state.session.levels.length === 0;
+  if (state.slipless && state.poll?.identity_checks === undefined) throw new Refused('nobody_confirms', '', 409);
 }
 
 const fetchChallenge = (): Promise<Challenge> => json(path('challenges'), { body: {} });

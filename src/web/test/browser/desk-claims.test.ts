@@ -309,6 +309,11 @@ test('two live approvals take six actions, and another owner’s digits are refu
   await second.getByRole('button', { name: '不是本人，退回' }).click();
   await second.getByText('3栋2单元102 已退回').waitFor();
   expect(await readStatus(office, other)).toBe('other_holder');
+
+  await second.getByRole('link', { name: '3栋2单元102 已退回' }).click();
+  await second.getByRole('button', { name: '退错了，放回去等核对' }).click();
+  await second.getByRole('button', { name: '不是本人，退回' }).waitFor();
+  await expect(second.getByText('3栋2单元102 已退回')).toHaveCount(0);
   expect(complaints).toEqual([]);
 });
 

@@ -223,6 +223,7 @@ test('an absent owner votes after two live approvals, without a slip', async ({ 
   await button(page, '打开我的选票').click();
   await vote(phone);
   expect(phone.countActions()).toBeLessThanOrEqual(MAX_ACTIONS);
+  await expect(page.getByText('您没有通知单，请保存回执')).toBeVisible();
 });
 
 test('a returned photo is retaken, or replaced by a live check', async ({ browser, stage }) => {

@@ -44,7 +44,7 @@ pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/identity-checks/revoke",
-        who: Roles(&["chair"]),
+        who: Roles(&["chair", "supervisor"]),
         body: |_| json!({ "check": "unknown" }),
         status: 404,
     },

@@ -1,6 +1,6 @@
 //! The reviewers' queue, who sees a photo, and what others learn about registrations.
 
-use crate::builders::enrolments::{PhoneVote, Registration, list_rooms, repair_agenda};
+use crate::builders::enrolments::{PhoneVote, Registration, list_rooms};
 use crate::builders::events::{FeedReader, list_types};
 use crate::builders::identity_checks::{owner, write_roll};
 use crate::builders::tasks::{list_kinds, list_tasks, read_list};
@@ -88,28 +88,34 @@ fn a_chair_reviews_photos_only_until_she_has_a_colleague(server: &Server) {
 }
 
 fn a_chair_with_a_conflict_of_interest_decides_no_registration(server: &Server) {
-    let (community, chair) = create_community(server);
-    let version = chair.import_version(&community, &write_roll(2));
-    chair.add_staff(&community, "member");
-    let body = json!({ "title": "业主大会", "items": repair_agenda() });
-    let poll = Announced::draft(chair, community.clone(), &body);
-    poll.step("publish-roll", &json!({ "roll_version": version }));
-    let chair = &poll.chair;
+    let Community { operator, chair, id, .. } = Community::new(server);
+    chair.import_version(&id, &write_roll(3));
+    let supervisor = operator.add_staff(&id, "supervisor");
+    Registration::with_photo(server, &id, &owner(2)).approve(&supervisor).ok(200);
 
     let buyer = merge(owner(0), &json!({ "name": "赵买家" }));
-    let registration = Registration::with_photo(server, &community, &buyer);
-    registration.add_proof().ok(201);
-    let id = &chair.id;
+    let unlisted = Registration::with_photo(server, &id, &buyer);
+    let without_photo = Registration::new(server, &id, &owner(1), "live");
+    for registration in [&unlisted, &without_photo] {
+        registration.add_proof().ok(201);
+    }
+    let account = &chair.id;
     alter(
         server,
-        &format!("UPDATE memberships SET property_staff = TRUE WHERE account_id = '{id}'"),
+        &format!("UPDATE memberships SET property_staff = TRUE WHERE account_id = '{account}'"),
     );
 
-    let queue = chair.get(&format!("/api/v1/communities/{community}/claim-queue")).ok(200);
+    let queue = chair.get(&format!("/api/v1/communities/{id}/claim-queue")).ok(200);
     assert_eq!(queue["in_review"]["count"], 0);
-    registration.reject(chair).problem(403, "reviewer_barred");
+    unlisted.reject(&chair).problem(403, "reviewer_barred");
     let sale = json!({ "becomes": "replaces" });
-    registration.decide(chair, "confirm", &sale).problem(403, "reviewer_barred");
+    unlisted.decide(&chair, "confirm", &sale).problem(403, "reviewer_barred");
+    without_photo.approve(&chair).problem(403, "reviewer_barred");
+
+    let checks = format!("/api/v1/communities/{id}/identity-checks");
+    let revocation = json!({ "check": chair.get(&checks).ok(200)["items"][0]["check"]["id"] });
+    chair.post(&format!("{checks}/revoke"), &revocation).problem(403, "reviewer_barred");
+    assert_eq!(supervisor.post(&format!("{checks}/revoke"), &revocation).ok(200)["count"], 1);
 }
 
 fn a_supervisor_is_reminded_only_of_the_claims_that_she_can_decide(server: &Server) {
@@ -125,6 +131,28 @@ fn a_supervisor_is_reminded_only_of_the_claims_that_she_can_decide(server: &Serv
     assert_eq!([&vote.member, &vote.supervisor].map(has_task), [true, false]);
     vote.register_with_photo(&owner(0));
     assert_eq!([&vote.member, &vote.supervisor].map(has_task), [true, true]);
+}
+
+fn a_chair_is_not_asked_to_review_the_registrations_that_she_must_leave_to_members(
+    server: &Server,
+) {
+    let vote = PhoneVote::new(server, 2);
+    vote.register(&owner(0), "no_slip");
+
+    let community = &vote.open.poll.community;
+    let has_task = |staff| list_kinds(&read_list(staff, community)).contains(&"claims");
+    assert_eq!([&vote.open.poll.chair, &vote.member].map(has_task), [false, true]);
+}
+
+fn a_reviewer_can_take_back_her_rejection_of_a_live_check(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let absent = vote.register(&owner(0), "no_slip");
+    absent.reject(&vote.member).ok(200);
+
+    absent.approve(&vote.member).ok(200);
+    assert_eq!(absent.read_stage(), "needs_live_check");
+    assert_eq!(absent.read()["enrolment"]["live_approvals"], 0);
+    assert_eq!(vote.list_logged("claim.reopened").len(), 1);
 }
 
 fn a_photo_is_shown_only_to_those_who_need_it_and_each_view_is_logged(server: &Server) {
@@ -256,6 +284,8 @@ fn the_event_feed_reports_what_needs_review_and_each_decision(server: &Server) {
 }
 
 stories!(
+    a_chair_is_not_asked_to_review_the_registrations_that_she_must_leave_to_members,
+    a_reviewer_can_take_back_her_rejection_of_a_live_check,
     a_chair_with_a_conflict_of_interest_decides_no_registration,
     a_supervisor_is_reminded_only_of_the_claims_that_she_can_decide,
     the_queue_is_oldest_first_and_offers_only_what_a_reviewer_may_approve,

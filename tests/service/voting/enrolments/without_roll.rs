@@ -101,6 +101,11 @@ fn whoever_will_print_the_slips_cannot_undo_a_colleagues_approval(server: &Serve
     approved.decide(&chair, "reject", &undo).problem(403, "chair_prints_slips");
     assert_eq!(approved.read_stage(), "enrolled");
     mistaken.decide(&chair, "reject", &undo).ok(200);
+
+    // If both were wrong, each takes back her own step.
+    approved.decide(&supervisor, "reject", &undo).ok(200);
+    approved.decide(&chair, "reject", &undo).ok(200);
+    assert_eq!(approved.read_stage(), "rejected");
 }
 
 stories!(

@@ -16,6 +16,7 @@ use yepiao_enums::TextEnum as _;
 use yepiao_flows::Permission;
 use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
 use yepiao_flows::voting::casting::ballot_access;
+use yepiao_flows::voting::enrolments::review;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::IdentityCheckId;
 use yepiao_store::owners::identity_check;
@@ -25,7 +26,7 @@ use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         list_checks: Access::community(Permission::SeeClaims).read_only(),
-        revoke_checks: Access::community(Permission::Conduct),
+        revoke_checks: Access::community(Permission::RevokeChecks),
     });
 }
 
@@ -145,7 +146,8 @@ fn list_checks(call: StaffCall, query: QueryParams<ListQuery<Check>>) -> Pending
 
 /// Revoke an identity check, or all checks by one witness.
 ///
-/// Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
+/// Only the chair and supervisors may do this.
+/// The owners are signed out and their voting sessions end. Ballots
 /// that have been cast stay counted unless you void them.
 #[utoipa::path(
     post,
@@ -164,7 +166,7 @@ fn revoke_checks(call: StaffCall, body: Body<CheckRevocation>) -> PendingAnswer 
             RevocationScope::ThisCheck
         };
 
-        let count = identity_checks::revoke(ctx, access, &check, scope)?;
+        let count = review::revoke(ctx, access, &check, scope)?;
         reply::json(200, &RevokedChecks { count })
     })
 }

@@ -376,6 +376,7 @@ actions! {
             ["复核业主登记，不准予投票", "Late registration declined for voting"]
         ),
         ClaimRejected => ("claim.rejected", ["退回业主登记", "Owner registration rejected"]),
+        ClaimReopened => ("claim.reopened", ["取消退回业主登记", "Rejection of a registration taken back"]),
         ClaimUndone => ("claim.undone", ["撤销已确认的业主登记", "Confirmed registration undone"]),
         /// Somebody nominated themselves or another person.
         NominationMade => ("nomination.made", ["收到候选人报名", "Nomination received"]),

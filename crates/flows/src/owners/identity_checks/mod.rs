@@ -10,14 +10,12 @@ use std::collections::HashMap;
 
 use yepiao_election::channels::approval::Method;
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::accounts::community;
 use yepiao_store::ids::{AccountId, ClaimId, CommunityId, IdentityCheckId, PollId};
 use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
 use yepiao_store::owners::{check_request, roll};
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
-use crate::accounts::committee;
 use crate::accounts::history::Histories;
 use crate::base::expiry;
 use crate::base::vault::StorageLocation;
@@ -292,14 +290,12 @@ pub enum RevocationScope {
 
 /// Revokes a check, or all checks by its witness, and returns how many were ended. Ballots that
 /// have been cast stay counted.
-pub fn revoke(
+pub(crate) fn revoke(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &IdentityCheckId,
     scope: RevocationScope,
 ) -> Result<usize> {
-    community::lock(ctx.conn, access.community())?;
-    committee::check_not_under_recall(ctx, access)?;
     let row = identity_check::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
 
     let targets = match scope {
@@ -314,10 +310,10 @@ pub fn revoke(
             )?
         }
     };
-    let chair = Some(&access.caller().account);
+    let caller = Some(&access.caller().account);
     let mut count = 0_usize;
     for target in &targets {
-        if identity_check::end(ctx.conn, target, CheckEnd::Revoked, chair, ctx.now)? {
+        if identity_check::end(ctx.conn, target, CheckEnd::Revoked, caller, ctx.now)? {
             count = count.saturating_add(1);
         }
     }

@@ -8,6 +8,7 @@ use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::language::Text;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::Community;
+use yepiao_store::accounts::membership;
 use yepiao_store::governance::issue::IssueState;
 use yepiao_store::upkeep::overview::{self, IssueBacklog};
 use yepiao_store::upkeep::task::{Cancellation, ClaimKinds};
@@ -183,9 +184,16 @@ fn build_backlog_task(
         (BacklogKind::ErasureHeld, _) => {}
         (BacklogKind::Claims, _) => {
             task.waits_since = since;
-            if queue::count_backlog(ctx, &community.id, ClaimKinds::Registrations)?.0 == 0 {
+            let (registrations, _) =
+                queue::count_backlog(ctx, &community.id, ClaimKinds::Registrations)?;
+            if registrations == 0 {
                 // Supervisors cannot decide corrections of the roll.
                 task.roles = GROUP;
+            } else if registrations == backlog.count
+                && membership::count(ctx.conn, &community.id, Role::Member)? > 0
+            {
+                // The chair prints the slips, so her approvals would open no ballot.
+                task.roles = &[Role::Member, Role::Supervisor];
             }
             task.due = claims::find_earliest_due_day(ctx, &community.id)?;
             if task.due.is_some() {

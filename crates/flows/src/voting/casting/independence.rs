@@ -84,7 +84,7 @@ fn find_issuer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<AccountId>> 
     Ok(if chairs.len() == 1 { chairs.pop_first() } else { None })
 }
 
-pub(super) fn is_impartial(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
+pub(crate) fn is_impartial(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
     match polls::check_person_has_no_conflict(ctx, poll, person) {
         Ok(()) => Ok(true),
         Err(Error::Refused(_) | Error::Explained(..)) => Ok(false),

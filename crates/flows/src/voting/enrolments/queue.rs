@@ -83,14 +83,13 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
         applicants.into_iter().zip(hindrances)
     {
         let stage = standing.stage();
-        let can_add_to_roll = can_change_roll
-            && !is_listed
-            && standing.claim.state == ClaimStatus::Open
-            && hindrance != Some(Refusal::ReviewerBarred);
+        let can_add_to_roll =
+            can_change_roll && !is_listed && standing.claim.state == ClaimStatus::Open;
         if let Some(refusal) = hindrance
             && stage == Stage::InReview
-            && !can_add_to_roll
-            && has_photo(ctx, &standing)?
+            && standing.enrolment.way.is_some()
+            && (refusal == Refusal::ReviewerBarred
+                || (!can_add_to_roll && has_photo(ctx, &standing)?))
         {
             let (count, _) = queue.for_colleagues.get_or_insert((0, refusal));
             *count = count.saturating_add(1);

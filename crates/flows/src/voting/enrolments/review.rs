@@ -5,7 +5,7 @@ use yepiao_election::channels::approval::Method;
 use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{ClaimId, FileId, RollId};
+use yepiao_store::ids::{ClaimId, FileId, IdentityCheckId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 use yepiao_store::voting::voter;
@@ -19,7 +19,7 @@ use crate::accounts::roles::Role;
 use crate::accounts::two_people::TwoPeople;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::claims::{self, ClaimDetails, RollChange, photo};
-use crate::owners::identity_checks::{self, NewCheck};
+use crate::owners::identity_checks::{self, NewCheck, RevocationScope};
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
 use crate::voting::casting::{advance_check, ballot_access, independence};
@@ -28,27 +28,47 @@ use crate::voting::enrolments::standing::{self, Stage, Standing};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result};
 
+/// Whether the caller faces a recall, works for the property company or has a stake in a running
+/// poll. Such a person decides nothing about a registration.
+fn has_conflict(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<bool> {
+    let community = access.community();
+    let account = &access.caller().account;
+    let memberships = membership::list_in_community(ctx.conn, community, account)?;
+    if memberships.iter().any(|membership| membership.property_staff)
+        || guards::is_under_recall(ctx, community, account)?
+    {
+        return Ok(true);
+    }
+
+    for poll in check_offer::list_running_polls(ctx, community)? {
+        let person = poll.identify(ctx, account)?;
+        if !independence::is_impartial(ctx, &poll, &person)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+fn check_no_conflict(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
+    if has_conflict(ctx, access)? { Err(Refusal::ReviewerBarred.into()) } else { Ok(()) }
+}
+
 /// For each owner, returns why the caller may not approve them as a reviewer.
 pub(crate) fn list_hindrances(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     owners: &[&Owner],
 ) -> Result<Vec<Option<Refusal>>> {
-    let community = access.community();
-    let account = &access.caller().account;
-    if guards::is_under_recall(ctx, community, account)? {
+    if has_conflict(ctx, access)? {
         return Ok(vec![Some(Refusal::ReviewerBarred); owners.len()]);
     }
 
     let mut hindrances = vec![None; owners.len()];
     let mut are_slips_issued = false;
-    for poll in check_offer::list_accepting_polls(ctx, community)? {
+    for poll in check_offer::list_accepting_polls(ctx, access.community())? {
         are_slips_issued |= voter::find_voter_list(ctx.conn, &poll.row.id)?.is_some();
+        let account = &access.caller().account;
         let found = ballot_access::list_approver_hindrances(ctx, &poll, account, owners)?;
-        // A conflict of interest forbids more than the other reasons, so none of them may hide it.
-        if found.contains(&Some(Refusal::ReviewerBarred)) {
-            return Ok(found);
-        }
         for (hindrance, in_poll) in hindrances.iter_mut().zip(found) {
             *hindrance = hindrance.or(in_poll);
         }
@@ -282,7 +302,12 @@ fn lock_claim(
     if claim.version != version {
         return Err(Refusal::Stale.into());
     }
-    Ok((standing::load(ctx, &claim)?, photo::find(ctx, id)?.is_some()))
+
+    let standing = standing::load(ctx, &claim)?;
+    if standing.enrolment.way.is_some() {
+        check_no_conflict(ctx, access)?;
+    }
+    Ok((standing, photo::find(ctx, id)?.is_some()))
 }
 
 /// Confirms a claim. If it has a photo, this also enrols its phone.
@@ -297,6 +322,12 @@ pub fn approve(
     let claim = &standing.claim;
     if claims::can_reopen(ctx, claim)? {
         claims::reopen(ctx, id)?;
+        if approval.change.is_none() && standing.enrolment.sent_at.is_none() {
+            // She has sent nothing to approve, so this only takes back the rejection.
+            events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
+            audit::record_in_community(ctx, access, Action::ClaimReopened, id, &[])?;
+            return claims::get(ctx, access, id);
+        }
     } else if claim.state != ClaimStatus::Open && !standing.has_returned() {
         return Err(Refusal::ClaimDecided.into());
     }
@@ -305,12 +336,6 @@ pub fn approve(
     let change = approval.change.as_ref().filter(|_| claim.state != ClaimStatus::Confirmed);
     match change {
         Some(change) => {
-            if standing.enrolment.way.is_some()
-                && find_hindrance(ctx, access, claim)? == Some(Refusal::ReviewerBarred)
-            {
-                return Err(Refusal::ReviewerBarred.into());
-            }
-
             let team = authorize_roll_change(ctx, access)?;
             claims::confirm(ctx, &team, id, version, base, change, answer)?;
             if !has_photo {
@@ -429,15 +454,17 @@ pub fn reject(
     let Rejection { version, reason, answer, undo } = *rejection;
     let (standing, _) = lock_claim(ctx, access, id, version)?;
     let claim = &standing.claim;
-    let is_about_roll =
-        standing.enrolment.way.is_none() || (undo && claims::has_changed_roll(ctx, claim)?);
+    // A supervisor cannot change the roll, so her undo only ends the approvals.
+    let undoes_roll_change = undo
+        && access.has_permission(Permission::DecideClaims)
+        && claims::has_changed_roll(ctx, claim)?;
+    let is_about_roll = standing.enrolment.way.is_none() || undoes_roll_change;
 
     // Somebody who may not approve an owner must not be able to keep her from voting either.
     // Whoever handled her slip may still decide about the roll, until a colleague has approved her.
     if standing.enrolment.way.is_some()
         && let Some(refusal) = find_hindrance(ctx, access, claim)?
-        && (refusal == Refusal::ReviewerBarred
-            || standing.is_approved_by_other_than(&access.caller().account)
+        && (standing.is_approved_by_other_than(&access.caller().account)
             || (!is_about_roll && is_listed(ctx, access, claim)?))
     {
         return Err(refusal.into());
@@ -460,4 +487,17 @@ pub fn reject(
         claims::reopen(ctx, id)?;
     }
     claims::reject(ctx, access, id, version, reason, answer)
+}
+
+/// Revokes approvals after a suspicion of fraud, and returns how many were ended.
+pub fn revoke(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    check: &IdentityCheckId,
+    scope: RevocationScope,
+) -> Result<usize> {
+    community::lock(ctx.conn, access.community())?;
+    guards::check_not_under_recall(ctx, access)?;
+    check_no_conflict(ctx, access)?;
+    identity_checks::revoke(ctx, access, check, scope)
 }

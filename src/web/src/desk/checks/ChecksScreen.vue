@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** ID checks (核验记录): lists who approved each owner, and how. The chair can revoke checks here. */
+/** ID checks (核验记录): lists who approved each owner, and how. The chair and supervisors can revoke checks here. */
 import { ref, shallowRef } from 'vue';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -23,7 +23,7 @@ const ROUTE = '/api/v1/communities/{community}/identity-checks';
 type Row = RowOf<typeof ROUTE>;
 
 const path = { community };
-const isChair = rolesIn(usePlace().community.value).includes('chair');
+const mayRevoke = rolesIn(usePlace().community.value).some((role) => ['chair', 'supervisor'].includes(role));
 const loadPage = (query: ListQuery): Promise<Page<Row>> => read(api.GET(ROUTE, { params: { path, query } }));
 
 const chosen = shallowRef<Row>();
@@ -77,7 +77,7 @@ const revoke = ({ check }: Row): Promise<void> =>
               <td>
                 {{ t(describeCheckState(row.check)) }}
                 <button
-                  v-if="isChair && row.check.state === 'valid'"
+                  v-if="mayRevoke && row.check.state === 'valid'"
                   type="button"
                   class="small-button"
                   @click="choose(row)"

@@ -166,6 +166,7 @@ watch(details, fillNarrowScreen, { once: true, flush: 'post' });
           :enrolment="looked.value.enrolment"
           :finish="finishLiveCheck"
           @rejected="$emit('decided', 'rejected')"
+          @reopened="reloadAfterChange"
           @stale="reloadAfterConflict"
         />
         <!-- An approval that still needs a live check can be undone too. -->

@@ -24,7 +24,7 @@ const reason = computed(() => listRejections(details).find(({ value }) => value 
 const isWaiting = computed<boolean>(() => details.enrolment?.stage === 'needs_live_check');
 const canUndo = computed<boolean>(() => {
   const { enrolment, can_undo: hasChangedRoll } = details;
-  if (hasChangedRoll) return mayChangeRoll;
+  if (hasChangedRoll && mayChangeRoll) return true;
   return enrolment?.stage === 'enrolled' || (isWaiting.value && !enrolment?.live_barred);
 });
 
@@ -71,6 +71,7 @@ function finishUndoing(): void {
       :community="community"
       :details="details"
       :version="version"
+      :reverts-roll="details.can_undo && mayChangeRoll"
       @close="isUndoing = false"
       @done="finishUndoing"
     />

@@ -23,7 +23,7 @@ const { community, looked, enrolment, finish } = defineProps<{
   /** Reloads the registration, and moves on if it needs no further approval. */
   finish: () => Promise<void>;
 }>();
-const emit = defineEmits<{ rejected: []; stale: [] }>();
+const emit = defineEmits<{ rejected: []; reopened: []; stale: [] }>();
 
 const ROUTE = '/api/v1/communities/{community}/check-requests';
 
@@ -77,6 +77,12 @@ const confirm = (method: 'call' | 'video'): Promise<void> =>
 const reject = (): Promise<void> =>
   send(async () => {
     if (await sendDecision(community, looked, { reason: 'other_holder' }, key)) emit('rejected');
+    else emit('stale');
+  });
+
+const reopen = (): Promise<void> =>
+  send(async () => {
+    if (await sendDecision(community, looked, {}, key)) emit('reopened');
     else emit('stale');
   });
 
@@ -164,6 +170,15 @@ function giveUpCalling(): void {
           @click="reject"
         >
           {{ t(LIVE_TEXTS.reject) }}
+        </button>
+        <button
+          v-else-if="looked.value.claim.state === 'rejected'"
+          type="button"
+          class="quiet"
+          :disabled="sending"
+          @click="reopen"
+        >
+          {{ t(LIVE_TEXTS.reopen) }}
         </button>
       </div>
       <small>{{ t(CHECK_TEXTS.doNotDeliver) }}</small>

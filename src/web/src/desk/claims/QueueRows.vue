@@ -32,6 +32,9 @@ function formatArrival(time: string): Bilingual {
   return daysAgo === 1 ? QUEUE_TEXTS.yesterday(minute) : bilingual(minute, minute);
 }
 
+/** A focused link would take the Enter key that approves the open registration. */
+const releaseFocus = ({ currentTarget }: Event): void => (currentTarget as HTMLElement).blur();
+
 const rows = computed(() => entries.map((entry) => ({ ...entry, tag: findTag(entry) })));
 </script>
 
@@ -41,6 +44,7 @@ const rows = computed(() => entries.map((entry) => ({ ...entry, tag: findTag(ent
       <RouterLink
         :to="linkToClaim(community, entry.claim)"
         :aria-current="entry.claim.number === selected ? 'true' : undefined"
+        @click="releaseFocus"
       >
         <AppIcon :icon="entry.claim.number === selected ? CircleDot : Circle" />
         <span class="grow">{{ t(room(flatOf(entry.claim))) }}</span>

@@ -100,6 +100,12 @@ async function advance(decided: Claim, outcome: Outcome): Promise<void> {
   if (!next || hasChangedRoll) await loadWork();
 }
 
+/** An undo outdates the header's report of the last decision. */
+async function reloadAfterChange(changed: Claim): Promise<void> {
+  await queueQuery.again();
+  if (previous.value?.claim.id === changed.id) previous.value = undefined;
+}
+
 /** A colleague is working on the same queue, so this copy probably has more that are already decided. */
 async function catchUp(outdated: Claim): Promise<void> {
   previous.value = { claim: outdated, outcome: 'elsewhere' };
@@ -137,7 +143,7 @@ async function catchUp(outdated: Claim): Promise<void> {
         :may-change-roll="mayChangeRoll"
         @decided="advance(claim, $event)"
         @outdated="catchUp(claim)"
-        @changed="queueQuery.again()"
+        @changed="reloadAfterChange(claim)"
       />
       <section v-else class="card no-claim">
         <AskedPart v-if="chosenNumber" :asked="linkedQuery"><p v-if="linked">{{ t(TEXTS.none) }}</p></AskedPart>

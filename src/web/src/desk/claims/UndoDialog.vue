@@ -16,6 +16,7 @@ const { community, details, version } = defineProps<{
   details: Details;
   /** The claim's version, for `If-Match`. */
   version: string;
+  revertsRoll: boolean;
 }>();
 defineEmits<{ close: []; done: [] }>();
 
@@ -41,7 +42,7 @@ async function undo(key: Form['key']): Promise<void> {
     @close="$emit('close')"
     @done="$emit('done')"
   >
-    <p class="panel warn">{{ t(details.can_undo ? DECISION_TEXTS.undoEffect : DECISION_TEXTS.undoApprovalEffect) }}</p>
+    <p class="panel warn">{{ t(revertsRoll ? DECISION_TEXTS.undoEffect : DECISION_TEXTS.undoApprovalEffect) }}</p>
     <ChoiceField
       v-model="reason"
       :label="t(DECISION_TEXTS.undoReason)"

@@ -70,10 +70,10 @@ export const REJECTIONS: readonly Decision[] = [
   {
     value: 'other_holder',
     key: '7',
-    name: bilingual('产权人是别人', 'Somebody else owns it'),
+    name: bilingual('姓名填错了，或产权人是别人', 'Mistyped name, or somebody else owns it'),
     answer: bilingual(
-      '材料上写的产权人不是您。请产权人本人来登记。',
-      'The documents name somebody else as the owner. That person has to register.',
+      '登记的姓名和产权人对不上。填错了，请重新登记；产权人是别人，请他本人来登记。',
+      'The name is not the owner’s. If it is mistyped, register again. Otherwise, the owner has to register.',
     ),
   },
   {
@@ -98,7 +98,7 @@ export const REJECTIONS: readonly Decision[] = [
     // This reply reveals to the applicant that the name is on the roll.
     value: 'nothing_to_change',
     key: '0',
-    name: bilingual('名册已经是对的（先确认是本人）', 'The roll is already correct (check their identity first)'),
+    name: bilingual('不用改，名册已经是对的（先确认是本人）', 'No change needed (check their identity first)'),
     answer: bilingual('名册上已经是对的，不用改。', 'The roll is already correct.'),
   },
 ];

@@ -139,8 +139,8 @@ export const LIVE_TEXTS = {
     'Or use video. Ask the owner to show her face and her uncovered ID card.',
   ),
   onlyVideo: bilingual(
-    '这位业主不能用电话核对。请视频：让业主露脸，出示身份证原件，不要遮挡。',
-    'A phone call does not count for this owner. Use video, and ask her to show her face and her uncovered ID card.',
+    '名册上没有能打的号码，或者这次表决不认电话。请视频：让业主露脸，出示身份证原件，不要遮挡。',
+    'The roll has no number to call, or this poll accepts no calls. Use video, and ask her to show her face and her uncovered ID card.',
   ),
   ownerCalls: bilingual(
     '视频用微信等软件打。业主的页面上写着找谁约。',
@@ -161,6 +161,7 @@ export const LIVE_TEXTS = {
   confirmCall: bilingual('电话核对，是本人', 'Confirm by phone'),
   confirmVideo: bilingual('视频核对，是本人', 'Confirm by video'),
   reject: bilingual('不是本人，退回', 'Not the owner: reject'),
+  reopen: bilingual('退错了，放回去等核对', 'Take back the rejection'),
   askColleague: bilingual(
     '您核对过了。还要一位同事用自己的账号，亲自和业主核对。',
     'Your approval is recorded. A colleague must also check the owner, from their own account.',
@@ -180,8 +181,8 @@ export const DECISION_TEXTS = {
     'Anyone can submit a request. Check the documents to confirm that the applicant is the owner.',
   ),
   noFiles: bilingual(
-    '没有传产权证明。请联系业主补上，或者看过原件再确认。',
-    'No proof of ownership was sent. Ask the applicant for it, or see the original before you approve.',
+    '没有传产权证明。请选“证明不够”退回，或者看过原件再确认。',
+    'No proof of ownership was sent. Reject it as “Not enough proof”, or see the original before you approve.',
   ),
   confirm: bilingual('属实，名册这样改：', 'Approve and update the roll:'),
   reject: bilingual('不通过，因为：', 'Reject because:'),

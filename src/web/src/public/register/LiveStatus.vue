@@ -30,6 +30,8 @@ const TEXTS = {
     '当面或视频都行，两位可以同时看。到时出示身份证，打开这一页。',
     'Meet them in person or by video, together if you like. Show your ID card, and open this page.',
   ),
+  anyone: bilingual('任意一位工作人员', 'Any staff member'),
+  another: bilingual('另一位工作人员', 'Another staff member'),
   anyTwo: bilingual('任意两位工作人员', 'Any two staff members'),
   hasSlip: bilingual('我能拿到通知单', 'I can get my slip after all'),
   toPhoto: bilingual('改成拍照登记', 'Register with a photo instead'),
@@ -55,10 +57,12 @@ const hindrance = computed(() => checks.value.map(findHindrance).find(Boolean));
 
 const who = computed(() => {
   const barred = checks.value.map(({ witness }) => witness);
-  const witnesses = [...new Set([...offer.reviewers, ...offer.witnesses])];
-  if (!hasNoSlip.value || enrolment.value.live_approvals > 0) return nameWitnesses({ ...offer, witnesses }, barred);
+  const names = [...new Set([...offer.reviewers, ...offer.witnesses])].filter((name) => !barred.includes(name));
+  if (!hasNoSlip.value || enrolment.value.live_approvals > 0) {
+    if (names.length > 0) return nameWitnesses({ witnesses: names });
+    return barred.length > 0 ? TEXTS.another : TEXTS.anyone;
+  }
 
-  const names = witnesses.filter((name) => !barred.includes(name));
   if (names.length < APPROVALS_WITHOUT_SLIP) return TEXTS.anyTwo;
   if (names.length === APPROVALS_WITHOUT_SLIP)
     return bilingual(`${names[0]}和${names[1]}`, `${names[0]} and ${names[1]}`);

@@ -28,7 +28,10 @@ const TEXTS = {
   review: bilingual('工作人员核对', 'Staff check your photo'),
   comeBack: bilingual('明天再打开这个链接，看结果。', 'Open this link again tomorrow for the result.'),
   useWeChat: bilingual('请还用这部手机上的微信扫。', 'Use WeChat on this phone again.'),
-  useBrowser: bilingual('请还用这个浏览器扫，不要用微信。', 'Use this browser again, not WeChat.'),
+  useBrowser: bilingual(
+    '请用相机扫，在这个浏览器里打开，不要用微信。',
+    'Scan it with your camera and open it in this browser, not in WeChat.',
+  ),
   keepNote: bilingual('手写的纸条请留好，回执请保存。', 'Keep your handwritten note, and save this receipt.'),
   whyKeep: bilingual('换手机两样都要用，别给人看。', 'You need both to change phones. Do not show them to anyone.'),
   notUsed: bilingual(

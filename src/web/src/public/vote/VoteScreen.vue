@@ -18,8 +18,12 @@ const { poll } = defineProps<{ poll: Poll }>();
 const TEXTS = {
   scan: bilingual('请拿出投票通知单', 'Get your slip'),
   how: bilingual(
-    '投票通知单是送到您家的一张纸。打开微信的“扫一扫”，扫那张纸上的大二维码，就能投票。',
+    '投票通知单是送到您家的一张纸。用微信的“扫一扫”或相机，扫那张纸上的大二维码，就能投票。',
     'Your slip was delivered to your home. To vote, scan its large QR code with WeChat or your camera.',
+  ),
+  sameApp: bilingual(
+    '登记过的：登记时用微信，就用微信扫；登记时用浏览器，就用相机扫。',
+    'If you registered in WeChat, scan it with WeChat. If you used a browser, scan it with your camera.',
   ),
   voted: bilingual(
     '投没投过，这一页不显示。已经投过的，再扫一次通知单就能看到。',
@@ -54,6 +58,7 @@ const savedRequests = useQuery(() => loadSavedRequests(poll.id));
       <h2 id="scan" class="grow">{{ t(TEXTS.scan) }}</h2>
     </div>
     <p>{{ t(TEXTS.how) }}</p>
+    <p v-if="poll.identity_checks !== undefined">{{ t(TEXTS.sameApp) }}</p>
     <p class="small">{{ t(TEXTS.voted) }}</p>
   </section>
   <section class="card lines" aria-labelledby="without">

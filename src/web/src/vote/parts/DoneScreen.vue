@@ -42,7 +42,7 @@ function save(): void {
       <p class="centre small last">{{ say(W.tracker) }}<br /><strong class="short-code">{{ shortCode(counted.tracker) }}</strong></p>
       <dl><dt>{{ say(W.at) }}</dt><dd class="time">{{ timeSaid(counted.time) }}</dd></dl>
     </div>
-    <p class="note"><AppIcon :icon="ScanLine" />{{ say(state.session?.levels.length === 0 ? W.openAgain : W.scanAgain) }}</p>
+    <p class="note"><AppIcon :icon="ScanLine" />{{ say(state.slipless ? W.openAgain : W.scanAgain) }}</p>
     <p class="small">{{ say(counted.seen ? W.seen : W.notSeen) }}</p>
     <OtherPolls v-if="state.poll" :community="state.poll.community" :poll="counted.poll" />
     <ReceiptPicture v-if="showsPicture" :ballot="counted" :lines="[say(W.done), counted.about, `${say(W.at)} ${timeSaid(counted.time)}`]" scrolls-into-view />

@@ -31,7 +31,7 @@ const TEXTS = {
 
 const standing = computed(() => {
   const owners = listSlipOwners();
-  const isServiceLink = state.screen === 'factor' && state.session?.levels.length === 0;
+  const isServiceLink = state.screen === 'factor' && state.slipless;
   return isServiceLink && owners.length === 0 ? OTHER_PHONES_LINK : findStanding(owners, poll);
 });
 /** Whether the card sits above another way to prove who she is, which must stay in sight. */

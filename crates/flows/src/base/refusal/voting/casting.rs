@@ -299,8 +299,8 @@ refusal_table! {
         410,
         "check_request_ended",
         [
-            "这个编号不对，或者已经失效。请业主在手机上重新申请核验",
-            "This number is wrong or no longer valid. The owner can request a new one on their phone"
+            "这个编号不对，或者已经失效。请再对一遍；还不行，请业主刷新页面，念新的编号",
+            "This number is wrong or has expired. Check it, or ask the owner to reload the page for a new one"
         ]
     ),
     /// The flat and name in the request are not on the newest roll.
