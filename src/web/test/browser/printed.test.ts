@@ -102,6 +102,25 @@ test('prints each sheet of a ballot on a page of its own', async ({ browser }) =
   }
 });
 
+test('a box on the tick list stands apart from the number of the flat before it', async ({ page }) => {
+  const styles = ['base', 'doors'].map((name) =>
+    readFileSync(new URL(`../../../../crates/api/src/render/print/styles/${name}.css`, import.meta.url), 'utf8'),
+  );
+  const flats = ['101', '0102', '1201', 'B1201', '1202'].map((room) => `<span>□${room}</span>`).join('');
+  await page.setContent(`<style>${styles.join('')}</style><table class="doors ticks"><td>${flats}</td></table>`);
+
+  const texts = await page.locator('span').evaluateAll((all) =>
+    all.map((flat) => {
+      const range = document.createRange();
+      range.selectNodeContents(flat);
+      const { left, right } = range.getBoundingClientRect();
+      return { left, right };
+    }),
+  );
+  const gapsInMm = texts.slice(1).map(({ left }, index) => ((left - (texts[index]?.right ?? NaN)) / 96) * 25.4);
+  expect(Math.min(...gapsInMm)).toBeGreaterThan(3);
+});
+
 test('prints each large slip and poster on one page, and the roll by building', async ({ browser }) => {
   for (const [name, kind, count] of [
     ['slips_whole.html', '.whole', 2],
