@@ -74,11 +74,9 @@ export function newQuestion(subject: string, others: readonly Question[]): Quest
 
 /** Creates a question that asks owners to choose between offers. */
 export function newChoice(subject: string, others: readonly Question[]): Question {
-  return {
-    ...newQuestion(subject, others),
-    kind: 'choice',
-    title: subject === 'property_company' ? chineseOnly('选聘哪一家物业服务企业') : '',
-  };
+  const question: Question = { ...newQuestion(subject, others), kind: 'choice', title: '' };
+  if (subject !== 'property_company') return question;
+  return { ...question, title: chineseOnly('选聘哪一家物业服务企业'), companyDecision: 'hire' };
 }
 
 /** Creates a poll with the usual agenda of a first assembly. */
