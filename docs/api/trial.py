@@ -183,7 +183,7 @@ def generate_key(visitor: Client, team: list[Client], poll: str, folder: Path) -
 
 def open_voting(visitor: Client, chair: Client, poll: str, public: str, **options: Any) -> None:
     """Voting would open by itself if we had posted the meeting notice in time."""
-    chair.post(f"{poll}/voters", {"made_by": "service", "because": REASON})
+    chair.post(f"{poll}/voters", {"made_by": "service"})
     chair.post(f"{poll}/opening", options)
     advance(chair, poll, "open", {"override_reasons": {"notice": REASON, "vote_window": REASON}})
     wait_for(visitor, public, "state", "open")

@@ -21,8 +21,7 @@ pub(super) fn prepare(
     rng: &mut ChaCha20Rng,
 ) -> Result<(Vec<Slip>, Vec<Trustee>), CommandError> {
     let chair = stage.chair()?;
-    let because = "演示：业主同意由系统制作投票资格码";
-    chair.post(&stage.path("voters"), &json!({ "made_by": "service", "because": because }))?;
+    chair.post(&stage.path("voters"), &json!({ "made_by": "service" }))?;
 
     let trustees = make_key(stage, rng)?;
     let count = NAMES.len();

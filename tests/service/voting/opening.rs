@@ -14,7 +14,7 @@ use yepiao::election::participants::registrar::{PrivateList, Voters};
 use yepiao::election::serial::Serial;
 
 use crate::builders::nominations::id_number;
-use crate::builders::notices::seen;
+use crate::builders::notices::{begun, filled, request_freeze, seen};
 use crate::builders::trustees::Program;
 use crate::builders::{BOARDS, TRUSTEES, Voter, agenda, later, make_key};
 use crate::prelude::*;
@@ -223,6 +223,45 @@ fn a_poll_does_not_open_without_proof_that_its_notice_was_posted(server: &Server
     poll.comes_to("open");
 }
 
+fn the_meeting_notice_states_that_the_service_generates_the_credentials(server: &Server) {
+    let statement = "二维码由本系统制作，管系统的人在技术上能替没投票的业主投票。";
+    check_notice_states_maker(server, "service", statement);
+}
+
+fn the_meeting_notice_states_that_an_authority_generates_the_credentials(server: &Server) {
+    let statement = "二维码由独立的制作方制作，制作方在技术上能替没投票的业主投票。";
+    check_notice_states_maker(server, "authority", statement);
+}
+
+/// Checks the preview, a draft from before the choice, and that draft once it is frozen.
+fn check_notice_states_maker(server: &Server, maker: &str, statement: &str) {
+    let mut poll = PollBuilder::new(server).publish_roll();
+    poll.wait(server, 13 * DAY);
+
+    let step = json!({
+        "step": "announce",
+        "opens": later(poll.waited, 21),
+        "closes": later(poll.waited, 31),
+        "made_by": maker,
+    });
+    let preview = poll.step("preview", &step);
+    assert!(preview.to_string().contains(statement), "{preview}");
+
+    poll.announce();
+    let (notice, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "meeting" }));
+    assert!(draft.to_string().contains("另请独立制作方的"), "{draft}");
+
+    let voters = poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": maker }));
+    let voters = voters.ok(201);
+    assert_eq!(voters.get("because"), None);
+    assert_eq!(voters["waiting"] == 0, maker == "service");
+
+    poll.chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
+    let frozen = request_freeze(&poll.chair, &notice, "\"2\"").ok(200)["parts"].to_string();
+    assert_eq!(frozen.matches("二维码由").count(), 1, "{frozen}");
+    assert!(frozen.contains(statement), "{frozen}");
+}
+
 fn the_service_generates_credentials_if_the_owners_agree(server: &Server) {
     let mut poll = Announced::new(server);
     let voters = format!("{}/voters", poll.path);
@@ -234,6 +273,7 @@ fn the_service_generates_credentials_if_the_owners_agree(server: &Server) {
         .post(&voters, &json!({ "made_by": "service", "because": "业主同意由系统制作" }))
         .ok(201);
     assert_eq!(frozen["waiting"], 0);
+    assert_eq!(frozen["because"], "业主同意由系统制作");
     poll.chair.request("POST", &format!("{voters}/export")).send().problem(409, "made_by_service");
 
     make_key(server, &poll);
@@ -340,6 +380,8 @@ stories!(
     slips_can_be_printed_by_building_or_stairwell,
     a_scheduled_poll_is_opened_once_by_two_resumed_instances,
     a_poll_does_not_open_without_proof_that_its_notice_was_posted,
+    the_meeting_notice_states_that_the_service_generates_the_credentials,
+    the_meeting_notice_states_that_an_authority_generates_the_credentials,
     the_service_generates_credentials_if_the_owners_agree
 );
 

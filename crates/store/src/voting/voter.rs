@@ -20,7 +20,8 @@ pub struct VoterList {
     pub roll_version_id: RollId,
     pub made_by: Maker,
     /// The reason that staff gave for letting the service, instead of a credential authority,
-    /// generate the credentials.
+    /// generate the credentials. It is empty if they gave none, because the table allows `NULL`
+    /// only for an authority.
     pub because: Option<String>,
     /// The account that froze the voter list.
     pub frozen_by: AccountId,

@@ -217,14 +217,7 @@ impl<'s> Skip<'s> {
         self.post_notice("meeting", ["会议公告", "the announcement"])?;
 
         if !self.has("voters")? {
-            let because = stage.write([
-                "演示：业主同意由系统制作投票资格码",
-                "For practice, the owners let the service generate their credentials",
-            ]);
-            chair.post(
-                &stage.path("voters"),
-                &json!({ "made_by": "service", "because": because }),
-            )?;
+            chair.post(&stage.path("voters"), &json!({ "made_by": "service" }))?;
             self.report(["为每位表决权人制作了资格码。", "Generated a credential for each voter."]);
         }
 

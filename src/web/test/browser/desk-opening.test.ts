@@ -1,6 +1,7 @@
 /** Tests a poll whose credentials the service generates. `desk-papers.test.ts` covers an independent registrar. */
-import { openTab, sitDown } from './desk.ts';
+import { chooseAuthority, openTab, sitDown } from './desk.ts';
 import { expect, test } from './fixtures.ts';
+import { readCodes } from './copier.ts';
 import { axeViolations, shoot } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { appointTellers } from './tellers.ts';
@@ -10,25 +11,22 @@ test('the service generates the slips, and staff print and replace them', async 
   await stage.toAnnouncement();
   const clerk = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/opening`);
 
-  await test.step('locks the voter list with a reason for letting the service generate the credentials', async () => {
+  await test.step('locks the voter list without asking who generates the credentials, or why', async () => {
     const { page } = clerk;
     await page.getByRole('button', { name: '锁定名册' }).click();
-    expect(await page.getByLabel(/^本系统/).isChecked()).toBe(true);
+    await expect(page.getByLabel(/^请独立的制作方/)).toBeHidden();
     // This service has no https address.
-    await page.getByLabel(/^独立的制作方/).check();
+    await chooseAuthority(page);
     await page
       .getByRole('dialog')
       .getByText(/不是 https 开头/)
       .waitFor();
     expect(await page.getByRole('dialog').getByRole('button', { name: '锁定名册' }).isDisabled()).toBe(true);
-    await page.getByLabel(/^本系统/).check();
-    await page.getByLabel(/^别的理由/).check();
-    await page.getByLabel('理由', { exact: true }).fill('8月1日会议通过');
-    await page.getByLabel(/^小区没有/).check();
+    await page.getByLabel(/^请独立的制作方/).uncheck();
     await shoot(page, 'desk-freeze');
     await page.getByRole('dialog').getByRole('button', { name: '锁定名册' }).click();
     await page.getByText(`${OWNERS.length} 位业主可以投票`).waitFor();
-    await page.getByText('小区没有合适的独立制作方').waitFor();
+    await page.getByText('二维码由本系统制作').waitFor();
   });
 
   await test.step('shows the slips as they are printed', async () => {
@@ -44,7 +42,8 @@ test('the service generates the slips, and staff print and replace them', async 
     await page.getByRole('button', { name: '关闭' }).click();
 
     await page.getByLabel('省纸').check();
-    await page.getByRole('button', { name: '打印 3栋2单元' }).click();
+    await page.getByLabel('印哪些').selectOption('3栋2单元');
+    await page.getByRole('button', { name: `打印 ${OWNERS.length} 户的通知单` }).click();
     await page.getByText('请先看一遍').waitFor();
     await page.locator('article.slip').first().waitFor();
     expect(await page.locator('article.slip').count()).toBe(OWNERS.length);
@@ -60,7 +59,7 @@ test('the service generates the slips, and staff print and replace them', async 
     expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
 
     await page.getByRole('button', { name: '关闭' }).click();
-    await page.getByRole('heading', { name: '打印通知单' }).waitFor();
+    await expect(page.getByLabel('印哪些')).toContainText('3栋2单元（打印过）');
     expect([complaints, outside]).toEqual([[], []]);
     await close();
   });
@@ -121,6 +120,14 @@ test('the service generates the slips, and staff print and replace them', async 
     const listed = await papers.last().innerText();
     await page.getByRole('button', { name: '打印这张票' }).click();
     expect(listed).toContain(await page.locator('.serial').innerText());
+    await page.getByRole('button', { name: '关闭', exact: true }).click();
+
+    await page.goto(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}/papers`);
+    await page.getByRole('button', { name: '打印机测试页' }).click();
+    expect(await readCodes(page.locator('.sheet-paper .page'), 'test', 'print')).toEqual([
+      expect.stringContaining(stage.page),
+    ]);
+    expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
     expect(complaints).toEqual([]);
     await close();
   });

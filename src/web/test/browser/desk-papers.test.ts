@@ -16,7 +16,7 @@ import {
 } from './bundle.ts';
 import { aimCamera } from './camera.ts';
 import { Consoles } from './consoles.ts';
-import { confirmWarnings, goTo, inspect, open, openTab } from './desk.ts';
+import { chooseAuthority, confirmWarnings, goTo, inspect, open, openTab } from './desk.ts';
 import { spendEveningOffline } from './doors.ts';
 import { expect, onTestFinished, test } from './fixtures.ts';
 import { download, Guest, invite, offlinePageUrl } from './guest.ts';
@@ -143,7 +143,7 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
   await consoles.step('an offline registrar generates the credentials, and the chair locks the setup', async () => {
     const page = await openAs(stage.chair, '投票准备');
     await pressButton(page, '锁定名册');
-    await page.getByLabel(/^独立的制作方/).check();
+    await chooseAuthority(page);
     await pressButton(page, '锁定名册');
     registrar = await Guest.come(browser, offlinePageUrl('credentials'), folder);
     await registrar.pick('第一次', await exportVoters(page));

@@ -96,10 +96,20 @@ export async function confirmWarnings(page: Page): Promise<void> {
   if ((await dialog.locator('.checks .found').count()) > 0) await dialog.getByLabel(/的提醒，仍要继续/).check();
 }
 
-/** Leaves the locks for later, if the open dialog announces a poll that has slips. */
+/** Chooses an independent credential authority in the open dialog. */
+export async function chooseAuthority(page: Page): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await dialog.locator('summary', { hasText: '更多' }).click();
+  await dialog.getByLabel(/^请独立的制作方/).check();
+}
+
+/**
+ * Leaves the locks for later, if the open dialog announces a poll that has slips. The tests' service has no https
+ * address, so choosing an authority brings a warning, which stops the automatic locks.
+ */
 export async function postponeLocks(page: Page): Promise<void> {
-  for (const choice of await page.getByRole('dialog').getByLabel('二维码由谁制作').all())
-    await choice.selectOption('later');
+  if ((await page.getByRole('dialog').getByText('二维码由本系统制作', { exact: true }).count()) > 0)
+    await chooseAuthority(page);
 }
 
 /** Checks a screen for WCAG violations and horizontal overflow, at phone and laptop sizes. */

@@ -92,19 +92,15 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
       `--use-file-for-fake-video-capture=${stubVideo}`,
     ]);
 
-  await test.step('the chair prints a test page and reprints just two slips', async () => {
-    const page = await openAsChair('opening/slips');
-    await press(page, '打印机测试页');
-    expect(await print(page, 'test')).toBe(1);
-    expect(await readCodes(page.locator('.sheet-paper .page'), 'test', 'print')).toEqual([
-      expect.stringContaining(stage.page),
-    ]);
-    await press(page, '关闭');
+  await test.step('the chair reprints just two slips', async () => {
+    const page = await openAsChair('opening');
+    await press(page, '打印通知单');
     await page.getByLabel('省纸').check();
-    await press(page, '补印几张 3栋2单元');
+    await page.getByLabel('印哪些').selectOption('3栋2单元');
+    await page.getByText('只印其中几户').click();
     for (const room of [/^102 /, /^201 /]) await page.getByLabel(room).check();
     await inspect(page, 'reprint');
-    await press(page, '打印');
+    await press(page, '打印 2 户的通知单');
     expect(await print(page, 'again')).toBe(1);
     const codes = [2, 3].flatMap((number) => [
       voting.slip(number),

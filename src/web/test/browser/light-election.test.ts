@@ -220,8 +220,8 @@ function shareKeys({ chair, first, second }: Election, folder: string): Promise<
 /** Delivers a slip to every known owner. Returns the phone voters' ballot links, by flat. */
 async function deliverSlips({ chair }: Election): Promise<Record<string, string>> {
   await openTask(chair, 'deliveries');
-  await chair.getByRole('link', { name: '打印通知单' }).click();
-  await chair.getByRole('button', { name: /全部/ }).click();
+  await chair.getByRole('button', { name: '打印通知单' }).click();
+  await chair.getByRole('button', { name: /^打印 \d+ 户/ }).click();
   const slips = chair.locator('.printout article');
   await slips.first().waitFor();
 

@@ -150,7 +150,6 @@ export class Story {
     if (name === '公布结果') await dialog.locator('.step-result').waitFor();
     const essentials = dialog.locator('.note.warn').first().or(dialog.locator('.paper .title, .button.main'));
     if (hasNotice && name !== '公布结果') expect(await inSight(essentials), name).toBe(3);
-    for (const maker of await dialog.getByLabel('二维码由谁制作').all()) await maker.selectOption({ index: 1 });
 
     await shoot(page, `step-${name}`);
     const text = await dialog.innerText();

@@ -32,10 +32,9 @@ enum NewVoters {
     Authority {},
     /// The service generates the credentials.
     Service {
-        /// Why the owners agree to let the service generate the credentials. This reason is
-        /// published.
+        /// An optional note on why the service generates the credentials. Only staff see it.
         #[schema(min_length = 1, max_length = 400)]
-        because: String,
+        because: Option<String>,
     },
 }
 
@@ -46,7 +45,7 @@ struct VoterListView {
     /// The id of the roll's version.
     roll_version: String,
     made_by: CredentialMaker,
-    /// Why the owners agree to let the service generate the credentials.
+    /// The note on why the service generates the credentials, if one was given.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     because: Option<String>,
@@ -73,7 +72,7 @@ fn voters_reply(status: u16, frozen_voters: FrozenVoters) -> Result<Reply> {
     let view = VoterListView {
         roll_version: list.roll_version_id.into(),
         made_by: list.made_by,
-        because: list.because,
+        because: list.because.filter(|reason| !reason.is_empty()),
         frozen_at: to_rfc3339(list.frozen_at),
         voters,
         waiting,

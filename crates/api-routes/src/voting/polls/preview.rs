@@ -15,6 +15,7 @@ use yepiao_api::{
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::relay::Enterer;
+use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_flows::voting::polls::Meeting;
 use yepiao_flows::voting::review::ReviewOptions;
 use yepiao_flows::voting::{counting, disclosure, notices, polls, review};
@@ -47,6 +48,9 @@ enum PreviewStepBody {
         opens: String,
         #[schema(format = DateTime, example = "2027-03-27T16:00:00Z")]
         closes: String,
+        /// Who will generate the credentials, so that the previewed notice names them. The
+        /// announcement itself has no such field: send it when you freeze the voters.
+        made_by: Option<CredentialMaker>,
         #[schema(max_length = 1000)]
         override_reason: Option<String>,
         #[serde(default)]
@@ -123,9 +127,11 @@ fn preview_step(
     call.dry_run(move |ctx, access| {
         let mut poll = lock_for_update(ctx, access, &path, version)?;
         let step = body.read()?;
-        let meeting = match &step {
-            PreviewStepBody::Announce { opens, closes, .. } => Some(parse_meeting(opens, closes)?),
-            _ => None,
+        let (meeting, maker) = match &step {
+            PreviewStepBody::Announce { opens, closes, made_by, .. } => {
+                (Some(parse_meeting(opens, closes)?), *made_by)
+            }
+            _ => (None, None),
         };
 
         let findings = review::review(
@@ -148,7 +154,9 @@ fn preview_step(
                 )?;
                 Kind::CallForCandidates
             }
-            PreviewStepBody::Announce { opens, closes, override_reason, override_reasons } => {
+            PreviewStepBody::Announce {
+                opens, closes, override_reason, override_reasons, ..
+            } => {
                 let meeting = parse_meeting(&opens, &closes)?;
                 polls::announce(
                     ctx,
@@ -167,7 +175,10 @@ fn preview_step(
         };
 
         let request = notices::DraftRequest { kind, corrects: None, is_delivery: false };
-        let notice = notices::create(ctx, access, &poll, request, host(service.public_url()))?;
+        let mut notice = notices::create(ctx, access, &poll, request, host(service.public_url()))?;
+        if maker.is_some() {
+            notices::state_credential_maker(ctx, &poll, &mut notice.text, maker);
+        }
 
         let warnings = findings.into_iter().map(StepWarning::from).collect();
         let plan =

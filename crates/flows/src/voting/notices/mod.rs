@@ -7,6 +7,7 @@
 
 mod annex;
 mod candidates;
+mod credential_maker;
 mod current;
 mod disclosed;
 mod duties;
@@ -24,6 +25,7 @@ mod staff_list;
 mod write;
 
 pub use annex::{Annex, Audience, ResultFigures, list_annexes, read_exact_result, read_result};
+pub use credential_maker::state_credential_maker;
 pub(crate) use current::{CurrentNotice, find_current_notice, load_meeting_notices};
 pub(crate) use disclosed::find_notice_without_ruling;
 pub use disclosed::is_superseded;

@@ -2,7 +2,7 @@
 //! or the service then generates the credentials.
 //!
 //! Whoever generates the credentials could vote in place of owners who do not vote (protocol.md
-//! Part I section 11). The chair therefore chooses once who does it, and the choice is public. With
+//! Part I section 11). The choice is therefore made once, and the meeting notice states it. With
 //! an authority, the service never has a private credential: it exports the voter list and imports
 //! public credentials. If the service generates them, the vault encrypts them, each use is in the
 //! audit log, and they are deleted when the poll is final or cancelled.
@@ -83,9 +83,8 @@ pub enum CredentialSource {
     Authority,
     /// The service generates them itself.
     Service {
-        /// The published explanation of why the owners agree to let the service generate the
-        /// credentials.
-        reason: String,
+        /// An optional note on why, which only staff see.
+        reason: Option<String>,
     },
 }
 
@@ -153,7 +152,8 @@ pub fn prepare_list(
             (CredentialMaker::Authority, None)
         }
         CredentialSource::Service { reason } => {
-            (CredentialMaker::Service, Some(fields::line("because", &reason, MAX_REASON_LEN)?))
+            let reason = reason.map(|reason| fields::line("because", &reason, MAX_REASON_LEN));
+            (CredentialMaker::Service, Some(reason.transpose()?.unwrap_or_default()))
         }
     };
 
@@ -180,7 +180,7 @@ pub fn prepare_list(
     };
     drop(stored);
 
-    if list.because.is_some() {
+    if list.made_by == CredentialMaker::Service {
         generate_credentials(ctx, id, &mut voters)?;
     }
     Ok(PreparedVoterList { list, voters })

@@ -2,7 +2,6 @@
 /** A checklist of the steps between announcing a poll and opening it, with the next step highlighted. */
 import { Check } from 'lucide';
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import { useRouter } from 'vue-router';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
@@ -12,11 +11,11 @@ import { moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { readAppointedStaff } from '../people/staff.ts';
 import { tell } from '../told.ts';
-import { COLON } from '../words.ts';
 import { hasLapsedIn, loadWork, rolesIn, usePlace } from '../work.ts';
 import { rememberTrusteeLinks } from './links.ts';
 import OpeningDialog from './OpeningDialog.vue';
 import PointsPart from './PointsPart.vue';
+import SlipsDialog from './SlipsDialog.vue';
 import { countPaperSlips, readPreparation, listPreparationSteps, type StepName } from './steps.ts';
 import TrusteesDialog from './TrusteesDialog.vue';
 import TrusteesPart from './TrusteesPart.vue';
@@ -25,7 +24,6 @@ import { COUNT_TEXTS, PAPER_ONLY, PAPER_ONLY_REASONS, STEPS, TEXTS } from './wor
 import './opening.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const router = useRouter();
 const preparation = useQuery(() => readPreparation(community, poll));
 const steps = computed(() => (preparation.value ? listPreparationSteps(preparation.value) : []));
 const context = usePlace();
@@ -44,11 +42,6 @@ const tellers = useQuery(async () =>
 const needsTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
 
 const openDialog = ref<StepName>();
-
-function startStep(step: StepName): void {
-  if (step === 'slips') void router.push(linkTo('opening/slips', community, poll));
-  else openDialog.value = step;
-}
 
 async function reload(): Promise<void> {
   await Promise.all([preparation.again(), loadWork()]);
@@ -152,9 +145,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
           <p v-if="value.poll.paper_only">{{ t(COUNT_TEXTS.voters(value.voters.voters)) }}</p>
           <p v-else>
             {{ t(COUNT_TEXTS.voters(value.voters.voters)) }} ·
-            {{ t(value.voters.made_by === 'service' ? TEXTS.byService : TEXTS.byAuthority) }}<template v-if="value.voters.because">
-              {{ t(COLON) }}<span lang="zh-CN">{{ value.voters.because }}</span>
-            </template>
+            {{ t(value.voters.made_by === 'service' ? TEXTS.byService : TEXTS.byAuthority) }}
           </p>
         </template>
         <PointsPart
@@ -195,7 +186,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
             type="button"
             class="button"
             :class="{ main: name === next }"
-            @click="startStep(name)"
+            @click="openDialog = name"
           >
             {{ t(STEPS[name].act) }}
           </button>
@@ -203,7 +194,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
             v-else-if="name === 'trustees' && isBeforeVoting && !value.opening"
             type="button"
             class="small-button"
-            @click="startStep(name)"
+            @click="openDialog = name"
           >
             {{ t(TEXTS.anew) }}
           </button>
@@ -211,7 +202,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
             v-else-if="name === 'slips' && status === 'done' && value.voters?.made_by === 'service'"
             type="button"
             class="small-button"
-            @click="startStep(name)"
+            @click="openDialog = name"
           >
             {{ t(STEPS[name].act) }}
           </button>
@@ -247,6 +238,12 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
       :poll="value.poll"
       @close="openDialog = undefined"
       @done="finishStep('opening')"
+    />
+    <SlipsDialog
+      v-else-if="openDialog === 'slips'"
+      :community="community"
+      :poll="poll"
+      @close="openDialog = undefined"
     />
   </AskedPart>
 </template>

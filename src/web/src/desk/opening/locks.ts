@@ -9,12 +9,18 @@ export interface PollPath {
   readonly poll: string;
 }
 
-/** Locks the voter list. `because` is the published reason for letting the service generate the credentials. */
-export async function lockVoters(path: PollPath, because: string | undefined, key?: Form['key']): Promise<void> {
-  const body = because === undefined ? { made_by: 'authority' as const } : { made_by: 'service' as const, because };
+/** Who generates the credentials. */
+export type Maker = Schema<'CredentialMaker'>;
+
+export async function lockVoters(path: PollPath, maker: Maker, key?: Form['key']): Promise<void> {
+  const body = maker === 'service' ? { made_by: 'service' as const } : { made_by: 'authority' as const };
   const params = { path, header: key?.(body) ?? {} };
   await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters', { params, body }));
 }
+
+/** Lists the warnings about locking the voter list, which all concern an independent authority. */
+export const listMakerWarnings = ({ warnings }: Schema<'PollRoad'>, maker: Maker): Schema<'StepWarning'>[] =>
+  maker === 'authority' ? warnings.filter(({ step }) => step === 'freeze_voters') : [];
 
 /** Lists the warnings that the chair must accept. They concern the trustees, whom the service's key would replace. */
 export function listLockWarnings(preparation: Preparation): Schema<'StepWarning'>[] {

@@ -9,11 +9,4 @@ export const SCREENS: readonly Screen[] = [
     roles: ['chair', 'member', 'supervisor', 'auditor'],
     load: () => import('./OpeningScreen.vue'),
   },
-  {
-    path: 'opening/slips',
-    of: 'poll',
-    name: bilingual('打印通知单', 'Print slips'),
-    roles: ['chair'],
-    load: () => import('./SlipsScreen.vue'),
-  },
 ];

@@ -1,7 +1,7 @@
 import { hasSms } from '../../base/service.ts';
 import { withTitles } from '../../base/titles.ts';
 import { bilingualIf } from '../../i18n/conditional.ts';
-import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
+import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { StepName } from './steps.ts';
 
 /** The name, explanation and button label of each step. */
@@ -50,27 +50,13 @@ export const STEPS: Readonly<
   },
   slips: {
     name: bilingual('打印通知单', 'Print the slips'),
-    why: bilingual('按单元打印，再送到各家。', 'Print them by stairwell and deliver them to each home.'),
+    why: bilingual('印出来，再送到各家。', 'Print them and deliver them to each home.'),
     act: bilingual('打印通知单', 'Print the slips'),
   },
 };
 
-/**
- * Reasons for letting the service generate the credentials. The Chinese text is published, so it must not claim that
- * a meeting was held or that the owners agreed.
- */
-export const REASONS = {
-  nobody: bilingual('小区没有合适的独立制作方', 'The community has no suitable independent credential authority'),
-  time: bilingual('时间紧，来不及另请制作方', 'There is no time to find a credential authority'),
-  simple: bilingual(
-    '为了省事，通知单由工作人员统一打印、补发',
-    'It is simpler for staff to print and replace all slips',
-  ),
-};
-
 /** Alternative text for paper-only polls. */
 export const PAPER_ONLY = {
-  reason: chineseOnly('只用纸质选票，不发投票通知单'),
   votersFix: bilingual(
     '谁能投票，以现在的名册为准，以后不能再改。',
     'The current roll decides who can vote. This cannot be changed later.',
@@ -213,10 +199,6 @@ export const TEXTS = {
 
   publishes: bilingual('会公开什么', 'What becomes public'),
   fixes: bilingual('做了以后', 'What cannot be undone'),
-  votersPublish: bilingual(
-    '公开页会写明二维码由谁制作、为什么。',
-    'The public page will show who generates the QR codes and why.',
-  ),
   votersFix: bilingualIf(
     hasSms,
     bilingual(
@@ -228,31 +210,14 @@ export const TEXTS = {
       'You will no longer be able to change the voters or who generates the QR codes.',
     ),
   ),
-  maker: bilingual('通知单上的二维码由谁制作？', 'Who generates the QR codes on the slips?'),
-  makerHint: bilingual(
-    '制作的一方在技术上能替没投票的业主投票，所以要告诉业主是谁做的。',
-    'Whoever generates the QR codes could vote in place of owners who do not take part, so your choice is made public.',
-  ),
-  service: bilingual('本系统', 'This service'),
-  serviceAdvised: bilingual('没有约好制作方，就选这个', 'recommended unless you have arranged a credential authority'),
-  serviceWhy: bilingual(
-    '最省事：通知单从这里打印。要选一个理由，理由会向业主公开。',
-    'This is the simplest option. You print the slips here and give a reason, which owners can read.',
-  ),
-  authority: bilingual('独立的制作方', 'An independent authority'),
+  rare: bilingual('更多', 'More'),
+  authority: bilingual('请独立的制作方做二维码', 'Have an independent authority generate the QR codes'),
   authorityWhy: bilingual(
-    '更让人放心：例如居委会或公证处，用自己的电脑制作并打印通知单，系统里没有这些二维码。要来回交两个文件。',
-    'This is more trustworthy. A third party, such as the residents’ committee or a notary, generates and prints the slips on its own computer. You exchange two files with it.',
-  ),
-  because: bilingual('为什么由本系统制作？会公开。', 'Why is this service generating the QR codes? (published)'),
-  otherReason: bilingual('别的理由，自己写', 'Another reason, in my own words'),
-  ownReason: bilingual('理由', 'Reason'),
-  becauseHint: bilingual(
-    '请照实写是谁定的、为什么。没有开过会、没有问过业主的，不要写成开过、问过。',
-    'Say who decided this and why. Do not mention a meeting or the owners’ consent unless that is true.',
+    '制作的一方在技术上能替没投票的业主投票。可以请居委会或公证处用自己的电脑制作、打印通知单，要来回交两个文件。',
+    'Whoever generates them could vote for absent owners. The residents’ committee or a notary can generate and print the slips on its own computer. You exchange two files with it.',
   ),
   byService: bilingual('二维码由本系统制作', 'The service generates the QR codes'),
-  byAuthority: bilingual('资格码由独立机构制作', 'An independent authority generates the credentials'),
+  byAuthority: bilingual('二维码由独立的制作方制作', 'An independent authority generates the QR codes'),
 
   export1: bilingual(
     '存下业主名单 voters.json，交给资格码制作方。里面有房号和隐去名字的姓名；每次导出都有记录。',
@@ -304,25 +269,18 @@ export const COUNT_TEXTS = {
     bilingual(`${count} 张纸质通知单，已送到 ${delivered} 张`, `${count} paper slips, ${delivered} delivered`),
 } satisfies Record<string, (count: number, other: number) => Bilingual>;
 
-/** Text for the slip printing screen. */
+/** Text for the slip printing dialog. */
 export const SLIP_TEXTS = {
   heading: bilingual('打印通知单', 'Print the slips'),
   secret: bilingual(
-    '通知单上的二维码是用来投票的，落到别人手里可能被冒用。打印时请守在打印机旁，不要拍照、不要存成文件。每次打开都有记录。',
-    'The QR code on a slip is used to vote, so someone else could misuse it. Stay by the printer, and do not photograph or save the slips. Each access is logged.',
+    '通知单上的二维码是用来投票的，落到别人手里可能被冒用。请守在打印机旁，不要拍照、不要存成文件，印坏的要销毁。每次打开都有记录。',
+    'The QR code on a slip is used to vote, so someone else could misuse it. Stay by the printer, do not photograph or save the slips, and destroy misprints. Each access is logged.',
   ),
+  which: bilingual('印哪些', 'Which slips'),
+  all: bilingual('全部', 'All'),
+  printed: bilingual('打印过', 'printed'),
+  flats: bilingual('只印其中几户', 'Only some of its homes'),
   trial: bilingual('先试印一张', 'Print a test slip'),
-  trialHint: bilingual(
-    '看看边距和二维码清不清楚，用手机扫一下。',
-    'Check the margins and try scanning the QR code with a phone.',
-  ),
-  all: bilingual('全部打印', 'Print all'),
-  place: bilingual('楼栋单元', 'Stairwell'),
-  count: bilingual('通知单', 'Slips'),
-  state: bilingual('送达', 'Delivered'),
-  print: bilingual('打印', 'Print'),
-  opened: bilingual('打印过', 'printed'),
-  back: bilingual('返回准备清单', 'Back to the steps'),
   contact: bilingual(
     '通知单上还没有联系人。请先填好：业主不会用手机时，要有人可找。',
     'Add a contact person to the slips first, so that owners who cannot vote by phone know who to ask.',
@@ -332,19 +290,9 @@ export const SLIP_TEXTS = {
     '本系统没有公开网址，业主的手机扫不开通知单。请改发纸质选票，或者先请系统管理员设置网址。',
     'This service has no public address, so phones could not open the slips. Issue paper ballots, or ask the operator to set an address first.',
   ),
-  none: bilingual('名册锁定以后才有通知单。', 'Slips are available once the voter list is locked.'),
-  wholePages: bilingual(
-    '每户一张 A4 纸，大字，有图示。下面的存根，送到时签字撕下。',
-    'Each home gets one illustrated A4 page in large print, in Chinese. The stub at the bottom is signed and torn off on delivery.',
-  ),
-  savesPaper: bilingual('省纸：每张纸印四户', 'Save paper (four slips per page)'),
-  pages: bilingual(
-    '每张 A4 纸四张通知单，沿横的虚线剪开。右边的存根，送到时签字撕下。',
-    'Each A4 page has four slips, in Chinese. Cut them apart. The stub on the right is signed and torn off on delivery.',
-  ),
-  reprint: bilingual('补印几张', 'Reprint'),
-  reprintHow: bilingual(
-    '勾出印坏的那几户。印坏的请销毁：上面的码还能用。通知单丢了的，请到那一户的页面补发。',
-    'Select the misprinted slips. Destroy the originals, because their codes still work. To replace a lost slip, go to the flat’s page.',
-  ),
+  none: bilingual('现在没有要印的通知单。', 'There are no slips to print now.'),
+  savesPaper: bilingual('省纸：每张 A4 纸印四户，印好剪开', 'Save paper: four slips per A4 page, to be cut apart'),
 } satisfies Record<string, Bilingual>;
+
+export const printSlips = (count: number): Bilingual =>
+  bilingual(`打印 ${count} 户的通知单`, `Print ${count} ${count === 1 ? 'slip' : 'slips'}`);

@@ -17,7 +17,8 @@ import { METHOD, explainMethod } from '../items/voting-method.ts';
 import { linkTo } from '../link.ts';
 import { toLocal } from '../local-time.ts';
 import { countPlaceholders } from '../notices/known.ts';
-import LockChoice from '../opening/LockChoice.vue';
+import type { Maker } from '../opening/locks.ts';
+import MakerChoice from '../opening/MakerChoice.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import TimeField from '../parts/TimeField.vue';
@@ -81,6 +82,8 @@ watch(
   { flush: 'sync' },
 );
 
+const maker = ref<Maker>('service');
+
 const { sending, problem, wrong, clear, send } = useForm();
 
 const enteredReasons = computed(() =>
@@ -97,6 +100,7 @@ const input = computed(() => ({
   reason: reason.value.trim(),
   opens: opens.value,
   closes: closes.value,
+  maker: maker.value,
 }));
 /** The step can be previewed only once all required reasons have been entered. */
 const hasAllReasons = computed(
@@ -148,9 +152,11 @@ function refreshSoon(): void {
   timer = setTimeout(refresh, TYPING_PAUSE_MS);
 }
 
-watch(() => JSON.stringify([enteredReasons.value, input.value.reason, opens.value, closes.value]), refreshSoon, {
-  flush: 'sync',
-});
+watch(
+  () => JSON.stringify([enteredReasons.value, input.value.reason, opens.value, closes.value, maker.value]),
+  refreshSoon,
+  { flush: 'sync' },
+);
 onBeforeUnmount(() => clearTimeout(timer));
 
 const isAboutResult = next.action === 'publish_result' || next.action === 'make_final';
@@ -186,12 +192,10 @@ const lastDayToPost = computed(() =>
     : undefined,
 );
 
-const credentialReason = ref<string>();
-
 const submit = (): Promise<void> =>
   send(async () => {
     await takeStep(input.value);
-    await followStep({ community, poll }, next.action, credentialReason.value);
+    await followStep({ community, poll }, next.action, maker.value);
     emit('done');
   });
 </script>
@@ -258,11 +262,10 @@ const submit = (): Promise<void> =>
           <p v-if="next.action === 'publish_roll' && hasElection && timeline.plan.length > 0" class="hint">
             {{ t(TEXTS.reviewsFollow) }}
           </p>
-          <LockChoice
-            v-if="next.action === 'announce'"
-            :is-paper-only="isPaperOnly"
-            @chosen="credentialReason = $event"
-          />
+          <template v-if="next.action === 'announce' && !isPaperOnly">
+            <p v-if="maker === 'service'" class="hint">{{ t(TEXTS.locksFollow) }}</p>
+            <MakerChoice v-model="maker" />
+          </template>
           <p v-if="next.action === 'announce'" class="hint">{{ t(TEXTS.earlyPosting) }}</p>
           <template v-if="hasNotice(next.action)">
             <h3>{{ t(TEXTS.noticeLater) }}</h3>

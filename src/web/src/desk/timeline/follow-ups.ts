@@ -6,9 +6,9 @@ import { Refused } from '../../base/api.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api, read } from '../client.ts';
 import { readFromDevice, saveOnDevice } from '../device-memory.ts';
-import { lockSetupIfReady, lockVoters, type PollPath } from '../opening/locks.ts';
+import { listMakerWarnings, lockSetupIfReady, lockVoters, type Maker, type PollPath } from '../opening/locks.ts';
 import type { Task } from '../work.ts';
-import { readProgress } from './progress.ts';
+import { readProgress, readTimeline } from './progress.ts';
 import { speaksAgainst } from './warnings.ts';
 
 type FollowUp = 'open_nomination' | 'lock_opening';
@@ -27,18 +27,21 @@ function leaveAsTask(reason: unknown): false {
   throw reason;
 }
 
-async function lockAfterAnnouncement(path: PollPath, credentialReason: string): Promise<void> {
-  await lockVoters(path, credentialReason);
-  if (!(await lockSetupIfReady(path))) plan(path.poll, 'lock_opening');
+async function lockAfterAnnouncement(path: PollPath, maker: Maker): Promise<void> {
+  if (maker === 'authority' && listMakerWarnings(await readTimeline(path), maker).length > 0) return;
+
+  await lockVoters(path, maker);
+  // An authority has yet to send its file, which the chair uploads on the screen that locks the setup.
+  if (maker === 'service' && !(await lockSetupIfReady(path))) plan(path.poll, 'lock_opening');
 }
 
 /** Takes or plans whatever follows the step that has just succeeded. */
-export async function followStep(path: PollPath, action: string, credentialReason: string | undefined): Promise<void> {
+export async function followStep(path: PollPath, action: string, maker: Maker): Promise<void> {
   // Waiving a notice period does not change what is still to come.
   if (action === 'open') return;
 
   plan(path.poll, action === 'publish_roll' ? 'open_nomination' : undefined);
-  if (action === 'announce' && credentialReason) await lockAfterAnnouncement(path, credentialReason).catch(leaveAsTask);
+  if (action === 'announce') await lockAfterAnnouncement(path, maker).catch(leaveAsTask);
 }
 
 async function startReviewsIfReady(path: PollPath): Promise<boolean> {

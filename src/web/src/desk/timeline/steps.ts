@@ -34,6 +34,8 @@ export interface StepInput {
   readonly reason: string;
   readonly opens: string;
   readonly closes: string;
+  /** Who generates the credentials, which the meeting notice states. */
+  readonly maker: Schema<'CredentialMaker'>;
 }
 
 const toOverrides = (reasons: StepInput['reasons']): { override_reasons?: Readonly<Record<string, string>> } =>
@@ -105,11 +107,12 @@ export async function previewStep({
   reason,
   opens,
   closes,
+  maker,
 }: StepInput): Promise<Schema<'StepPreview'> | undefined> {
   const overrides = toOverrides(reasons);
   const bodies: Readonly<Record<string, Schema<'StepToTry'>>> = {
     publish_roll: { step: 'publish_roll', roll_version: next.roll_version ?? '' },
-    announce: { step: 'announce', opens, closes, ...overrides },
+    announce: { step: 'announce', opens, closes, made_by: maker, ...overrides },
     publish_result: { step: 'publish_result', ...(reason && { reason }) },
   };
   const body = bodies[next.action];

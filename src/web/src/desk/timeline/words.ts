@@ -1,6 +1,6 @@
 import type { Phase, StepAction } from '../../api/enums.ts';
 import type { Schema } from '../../base/query.ts';
-import { hasPublicAddress } from '../../base/service.ts';
+import { hasPublicAddress, hasSms } from '../../base/service.ts';
 import { bilingualIf } from '../../i18n/conditional.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { orIfSigned } from '../ballot-kind.ts';
@@ -252,6 +252,17 @@ export const TEXTS = {
   reviewsFollow: bilingual(
     '公示期满以后，您在这台电脑上打开“今天”，同事就可以审查报名。',
     'After the display period, open Today on this computer so that your colleagues can review the nominations.',
+  ),
+  locksFollow: bilingualIf(
+    hasSms,
+    bilingual(
+      '投票用的手机号也就此定下。钥匙做好以后，您在这台电脑上打开“今天”，保管人就不能再换。',
+      'The voters’ phone numbers are fixed too. Once the keys are ready, opening Today on this computer fixes the trustees.',
+    ),
+    bilingual(
+      '钥匙做好以后，您在这台电脑上打开“今天”，保管人就不能再换。',
+      'Once the keys are ready, opening Today on this computer fixes the trustees.',
+    ),
   ),
   earlyPosting: bilingual(
     '公告期从贴好的第二天算起。早贴好就早期满；投票仍按上面选的日期开始。',
