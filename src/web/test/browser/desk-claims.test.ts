@@ -557,8 +557,7 @@ test('a registration starts the roll, and the chair completes it without names',
   await page.getByRole('link', { name: '导入缺少的房屋' }).click();
   const buffer = Buffer.from('楼栋,单元,房号,建筑面积\n3,2,101,80\n3,2,102,80\n3,2,201,90.5\n');
   await page.getByLabel('选择名册文件').setInputFiles({ name: '房屋.csv', mimeType: 'text/csv', buffer });
-  await page.getByRole('radio', { name: /^业主暂时不详/ }).check();
-  await press('记下这 3 行');
+  await page.getByRole('button', { name: /^业主暂时不详/ }).click();
   await press('采用这份名册');
   await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
   await page.getByText('名册和总数对上了').waitFor();

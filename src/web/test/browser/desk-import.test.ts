@@ -14,6 +14,12 @@ async function upload(
   await page.locator('.import-folds').waitFor();
 }
 
+const answerAll = ({ page }: Clerk, answer: RegExp | string): Promise<void> =>
+  page
+    .getByRole('group', { name: answer })
+    .getByRole('button', { name: /^选这个/ })
+    .click();
+
 const test = base.extend<{ clerk: Clerk }>({
   clerk: async ({ browser, program }, use) => {
     const clerk = await sitDown(browser, program, (await Stage.new(program)).chair);
@@ -42,9 +48,7 @@ test('adds a cellar to its flat when the user confirms it', async ({ clerk }) =>
 test('asks once about masked ID numbers, remembers the answer, and can undo it', async ({ clerk }) => {
   const { page, complaints } = clerk;
   await upload(clerk, 'masked-ids-1.xlsx');
-  await page.getByRole('radio', { name: /先不写号码/ }).check();
-  await page.getByRole('checkbox', { name: /也这样/ }).check();
-  await page.getByRole('button', { name: /^记下这/ }).click();
+  await answerAll(clerk, /先不写号码/);
   await page.getByText('都核对好了').waitFor();
   await upload(clerk, 'masked-ids-1.xlsx');
   await page.getByText('都核对好了').waitFor();
@@ -61,8 +65,7 @@ test('imports a flat whose owner is unknown', async ({ clerk }) => {
     '空置.csv',
     Buffer.from(`楼栋,房号,建筑面积,业主姓名,证件号码\n1,101,90.50,空置,\n1,102,80.00,王桂兰,${idNumber(1)}\n`),
   );
-  await page.getByRole('radio', { name: /^业主暂时不详/ }).check();
-  await page.getByRole('button', { name: '记下，问下一个' }).click();
+  await page.getByRole('button', { name: /^业主暂时不详/ }).click();
   await page.getByText('都核对好了').waitFor();
   expect(await page.locator('.gives').innerText()).toMatch(/2 位业主.*170\.50/);
 });
@@ -90,8 +93,7 @@ test('asks nothing about a file without ID numbers, and keeps the roll’s', asy
   }
 
   await upload(clerk, '补了一个.csv', withOneId);
-  await page.getByRole('radio', { name: /先不写号码/ }).check();
-  await page.getByRole('button', { name: /^记下/ }).click();
+  await page.getByRole('button', { name: /先不写号码/ }).click();
   await useRoll();
 
   await upload(clerk, '旧的.csv', withoutIds);
@@ -110,8 +112,7 @@ test('keeps a death that the file omits, unless the user prefers the file', asyn
   };
 
   await upload(clerk, '新的.csv', writeFile('丁建国（已故）'));
-  await page.getByRole('radio', { name: /还没过户，先这样收/ }).check();
-  await page.getByRole('button', { name: /^记下/ }).click();
+  await page.getByRole('button', { name: /还没过户，先这样收/ }).click();
   await useRoll();
 
   await upload(clerk, '旧的.csv', writeFile('丁建国'));
@@ -124,12 +125,6 @@ test('keeps a death that the file omits, unless the user prefers the file', asyn
   await page.getByText('和现在的名册一样，没有要改的。').waitFor();
 });
 
-async function answerAll({ page }: Clerk, answer: RegExp): Promise<void> {
-  await page.getByRole('radio', { name: answer }).check();
-  await page.getByRole('checkbox', { name: /也这样/ }).check();
-  await page.getByRole('button', { name: /^记下这/ }).click();
-}
-
 test('asks once whether names with a comma are one owner', async ({ clerk }) => {
   const rows = ['楼栋,房号,建筑面积,业主姓名', '1,101,90,"Lee, David"', '1,102,80,"Berg, Anna"'];
   await upload(clerk, '外籍业主.csv', Buffer.from(rows.join('\n')));
@@ -139,11 +134,25 @@ test('asks once whether names with a comma are one owner', async ({ clerk }) => 
   expect(await clerk.page.locator('.gives').innerText()).toContain('2 位业主');
 });
 
+test('a click saves one answer and moves on, and a double click does not answer twice', async ({ clerk }) => {
+  const { page } = clerk;
+  const rows = ['楼栋,房号,建筑面积,业主姓名', '1,101,90,"Lee, David"', '1,102,80,"Berg, Anna"'];
+  await upload(clerk, '外籍业主.csv', Buffer.from(rows.join('\n')));
+
+  await page.getByRole('button', { name: /是 1 位：Lee, David/ }).click();
+  const next = page.locator('[aria-busy=false]').getByRole('button', { name: /是 1 位：Berg, Anna/ });
+  await next.dispatchEvent('click', { detail: 2 });
+  expect(await page.locator('.import-question').getAttribute('aria-busy')).toBe('false');
+
+  await page.locator('.told').getByRole('button', { name: '撤销' }).click();
+  await page.getByRole('heading', { name: /^还有 2 行要问您/ }).waitFor();
+});
+
 test('asks for a name that has a picture for a character', async ({ clerk }) => {
   const { page } = clerk;
   await upload(clerk, 'appearance/picture.docx');
 
-  await page.getByRole('radio', { name: '照证件填姓名' }).check();
+  await page.getByRole('button', { name: '照证件填姓名' }).click();
   await page.getByLabel(/^业主姓名（几位/).fill('孟庆山');
   await inspect(page, 'import-picture');
   await page.getByRole('button', { name: '记下，问下一个' }).click();
@@ -193,27 +202,23 @@ test('asks one question at a time, shows the row’s remarks, and accepts every 
   await page.getByRole('heading', { name: '还有 11 行要问您，答完就能导入' }).waitFor();
   await page.getByRole('button', { name: /一套房写了两行/ }).click();
   await card.getByRole('cell', { name: '2025年过户 新业主' }).waitFor();
-  expect(await card.getByRole('radio', { checked: true }).count()).toBe(0);
-  await card.getByRole('radio', { name: /已经过户，是白雪峰的.*和备注相符/ }).check();
+  await card.getByRole('button', { name: /已经过户，是白雪峰的.*和备注相符/ }).waitFor();
   await inspect(page, 'import');
-  await card.getByRole('checkbox', { name: /另 1 套，也只收新业主/ }).check();
-  await save();
+  await card.getByRole('button', { name: /另 1 套，也只收新业主/ }).click();
 
-  await card.getByRole('radio', { name: '是第一位赵德柱的' }).check();
-  await card.getByRole('checkbox', { name: /另外 3 行也算第一位的/ }).check();
+  const forAllCouples = card.getByRole('button', { name: /另外 3 行也算第一位的/ });
+  await forAllCouples.waitFor();
   await inspect(page, 'import-couple');
-  await save();
+  await forAllCouples.click();
   await card.getByLabel('专有面积（㎡）').waitFor();
   await page.locator('.told').getByRole('button', { name: '撤销' }).click();
-  await card.getByRole('radio', { name: '不清楚，先不写号码' }).check();
-  await card.getByRole('checkbox').check();
-  await save();
+  await answerAll(clerk, '不清楚，先不写号码');
 
   await card.getByLabel('专有面积（㎡）').fill('95.36');
   await card.getByRole('checkbox', { name: /另外 1 行也这样填/ }).check();
   await save();
   await card.getByRole('cell', { name: '已迁出' }).waitFor();
-  await card.getByRole('radio', { name: '换了业主，填现在的' }).check();
+  await card.getByRole('button', { name: '换了业主，填现在的' }).click();
   await card.getByLabel('业主姓名').fill('龚雪梅');
   await inspect(page, 'import-outdated');
   await save();
@@ -227,16 +232,13 @@ test('asks one question at a time, shows the row’s remarks, and accepts every 
 
 test('confirms whose ID number was entered, and warns when a flat would be left out', async ({ clerk }) => {
   const { page } = clerk;
-  const save = (): Promise<void> => page.getByRole('button', { name: '记下，问下一个' }).click();
   const rows = [`1,101,90.50,赵德柱、孙玉梅,${idNumber(1)},`, `1,102,80.00,王桂兰,${idNumber(2)},已迁出`];
   await upload(clerk, '迁出.csv', Buffer.from(['楼栋,房号,建筑面积,业主姓名,证件号码,备注', ...rows].join('\n')));
-  await page.getByRole('radio', { name: /这套房不该在名册里/ }).check();
-  await save();
+  await page.getByRole('button', { name: /这套房不该在名册里/ }).click();
   await page.getByRole('dialog').getByLabel('不是本小区的房屋').check();
   await page.getByRole('button', { name: '确定不收' }).click();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
-  await page.getByRole('radio', { name: '是第一位赵德柱的' }).check();
-  await save();
+  await page.getByRole('button', { name: '是第一位赵德柱的' }).click();
   await page
     .locator('.panel.warn')
     .getByText(/102（第 3 行）/)

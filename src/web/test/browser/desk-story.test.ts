@@ -54,7 +54,7 @@ interface Group {
 type Election = Group & { readonly stage: Stage };
 
 /**
- * Answers every import question by keyboard. Applies the first answer that needs no typing to all matching rows, or
+ * Answers every import question. Applies the first answer that needs no typing to all matching rows, or
  * skips the rows if there is none.
  */
 async function answerImportQuestions(page: Page): Promise<void> {
@@ -67,8 +67,13 @@ async function answerImportQuestions(page: Page): Promise<void> {
     expect(await card.innerText()).not.toMatch(/\p{Script=Han}\*\*/u);
     const first = (await card.locator('.import-option b').allTextContents()).findIndex((name) => !name.includes('填'));
     const saved = page.waitForResponse((response) => response.url().endsWith('/causes/answers'));
-    for (const key of [first < 0 ? 'x' : String(first + 1), 'a', 'Enter']) await page.keyboard.press(key);
-    if (first < 0) {
+    if (first >= 0) {
+      const answer = card.locator('.import-answer').nth(first);
+      const forAll = answer.getByRole('button', { name: /^选这个/ });
+      if ((await forAll.count()) > 0) await forAll.click();
+      else await page.keyboard.press(String(first + 1));
+    } else {
+      await page.keyboard.press('x');
       await page.getByRole('dialog').getByRole('radio').first().check();
       await page.keyboard.press('Enter');
     }

@@ -100,10 +100,8 @@ async function importRoll(chair: Page): Promise<void> {
   const done = chair.getByText('都核对好了');
   await question.waitFor();
   while ((await done.count()) === 0) {
-    await question.getByRole('radio', { name: /^业主暂时不详/ }).check();
-    for (const sameForOthers of await question.getByRole('checkbox').all()) await sameForOthers.check();
     const saved = chair.waitForResponse(/\/causes\/answers$/);
-    await question.getByRole('button', { name: /^记下/ }).click();
+    await question.getByRole('button', { name: /^业主暂时不详/ }).click();
     await saved;
     await question.or(done).waitFor();
   }

@@ -31,8 +31,7 @@ test('a poll is held with a roll that has no ID numbers', async ({ browser, prog
     await page
       .getByLabel('选择名册文件')
       .setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer: Buffer.from(ROLL) });
-    await page.getByRole('radio', { name: /^业主暂时不详/ }).check();
-    await press(/^记下/);
+    await page.getByRole('button', { name: /^业主暂时不详/ }).click();
     await press('采用这份名册');
     await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
     await page.getByRole('link', { name: '下一步：核对同名业主' }).waitFor();

@@ -128,8 +128,7 @@ test('a community without a spreadsheet reaches a verified result', async ({ bro
     await page
       .getByLabel('选择名册文件')
       .setInputFiles({ name: '房屋.csv', mimeType: 'text/csv', buffer: Buffer.from(MISSING_FLATS) });
-    await page.getByRole('radio', { name: /^业主暂时不详/ }).check();
-    await press(/^记下/);
+    await page.getByRole('button', { name: /^业主暂时不详/ }).click();
     await press('采用这份名册');
     await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
     await page.getByText('名册和总数对上了').waitFor();

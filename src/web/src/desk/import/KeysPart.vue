@@ -7,8 +7,6 @@ import { bilingual, t } from '../../i18n/index.ts';
 const TITLE = bilingual('用键盘更快', 'Keyboard shortcuts');
 const KEYS = [
   ['1 – 9', bilingual('选第几个答案', 'choose an answer')],
-  ['Enter', bilingual('记下', 'save it')],
-  ['A', bilingual('别的行也这样', 'apply to similar rows')],
   ['X', bilingual('这一行不收', 'leave the row out')],
   ['J', bilingual('下一个', 'next question')],
   ['K', bilingual('上一个', 'previous question')],

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Shows one question with the rows it concerns. No answer is preselected, unless entering a value is the only option.
+ * Shows one question with the rows it concerns. Choosing an answer saves it, unless it needs a value or a reason.
  */
 import { computed, nextTick, reactive, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { count } from '../../base/figures.ts';
@@ -21,6 +21,7 @@ const { path, queue, asked } = defineProps<{ path: ImportPath; queue: Queue; ask
 const { isBusy, problem } = queue;
 const id = useId();
 const form = useTemplateRef<HTMLFormElement>('form');
+const heading = useTemplateRef<HTMLElement>('heading');
 const words = computed(() => questionOf(asked.cause));
 const row = computed(() =>
   asked.question.rows.find(({ table, line }) => table === asked.question.table && line === asked.question.line),
@@ -31,8 +32,7 @@ const showsRare = ref(false);
 const visibleOptions = computed(() => options.value.filter(({ isRare }) => showsRare.value || !isRare));
 const chosenKey = ref('');
 const chosen = computed(() => options.value.find(({ key }) => key === chosenKey.value));
-const isTicked = ref(false);
-const isForAll = computed(() => isTicked.value && (chosen.value?.alike ?? 0) > 0);
+const isForAll = ref(false);
 const fieldValues = reactive<Record<string, string>>({});
 /** The entered ID number, if its check digit is wrong. */
 const mistyped = ref('');
@@ -41,8 +41,7 @@ const cells = shallowRef<Schema<'WholeCell'>[]>();
 
 function choose(option: Option | undefined): void {
   chosenKey.value = option?.key ?? '';
-  // A file without names needs one answer, not one for each flat.
-  isTicked.value = asked.cause.code === 'owner_missing' && option?.answer?.kind === 'owner_unknown';
+  isForAll.value = false;
   problem.value = undefined;
 
   const unit = option?.typing?.row.unit;
@@ -67,22 +66,33 @@ watch(
     const typing = visibleOptions.value.find((option) => option.typing);
     choose(continuesTyping || visibleOptions.value.length === 1 ? typing : undefined);
     if (continuesTyping) void focusFirstField();
+    // The focused button now answers another question.
+    else if (form.value?.contains(document.activeElement)) heading.value?.focus({ preventScroll: true });
   },
   { immediate: true },
 );
 
-async function submit(): Promise<void> {
-  const option = chosen.value;
-  if (!option) {
-    problem.value = TEXTS.chooseFirst;
-    return;
-  }
-  if (option.answer?.kind === 'leave_out') {
-    isLeavingOut.value = true;
-    return;
-  }
+async function pick(option: Option | undefined, appliesToAll = option?.startsWithAll ?? false): Promise<void> {
+  if (!option || isBusy.value) return;
+  showsRare.value ||= option.isRare;
+  choose(option);
+  isForAll.value = appliesToAll;
 
-  const blanks = option.typing?.blanks ?? [];
+  if (option.typing) await focusFirstField();
+  else if (option.answer?.kind === 'leave_out') isLeavingOut.value = true;
+  else await queue.answer({ option, isForAll: appliesToAll });
+}
+
+/** The second half of a double click would answer the next question unread. */
+function pickByClick({ detail }: MouseEvent, option: Option, appliesToAll: boolean): void {
+  if (detail <= 1) void pick(option, appliesToAll);
+}
+
+async function submitValues(): Promise<void> {
+  const option = chosen.value;
+  if (!option?.typing) return;
+
+  const { blanks } = option.typing;
   const number = blanks.some(({ column }) => column === 'id_number') ? (fieldValues['id_number'] ?? '') : '';
   mistyped.value = isMistyped(number) ? number : '';
   if (!mistyped.value) await queue.answer({ option, isForAll: isForAll.value, actions: typed(blanks, fieldValues) });
@@ -117,20 +127,12 @@ async function loadWholeRow(): Promise<void> {
   }
 }
 
-function chooseByKey(option: Option | undefined): void {
-  if (!option) return;
-  showsRare.value ||= option.isRare;
-  choose(option);
-  if (option.typing) void focusFirstField();
-}
+const pickByKey = (position: number) => (event: KeyboardEvent) =>
+  event.repeat ? undefined : pick(visibleOptions.value[position]);
 
 useKeys({
-  ...Object.fromEntries(
-    [1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, () => chooseByKey(visibleOptions.value[digit - 1])] as const),
-  ),
-  enter: () => (chosen.value?.typing ? focusFirstField() : submit()),
-  a: () => (isTicked.value = !isTicked.value),
-  x: () => chooseByKey(options.value.find(({ answer }) => answer?.kind === 'leave_out')),
+  ...Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8, 9].map((digit) => [digit, pickByKey(digit - 1)] as const)),
+  x: () => pick(options.value.find(({ answer }) => answer?.kind === 'leave_out')),
   j: () => queue.move(1),
   k: () => queue.move(-1),
   l: loadWholeRow,
@@ -149,13 +151,16 @@ const subtitle = computed(() => {
   return [words.value.name, progressLabel, words.value.means].flatMap((part) => (part ? [t(part)] : [])).join(' · ');
 });
 
-const similarRowsNote = computed(() => {
-  const { alike_lines: lines = [], alike = 0 } = chosen.value?.answer ?? {};
+function describeSimilarRows({ answer }: Option): string {
+  const { alike_lines: lines = [], alike = 0 } = answer ?? {};
+  if (lines.length === 0) return '';
+
   const more = alike > lines.length;
-  return lines.length === 0
-    ? undefined
-    : bilingual(`第 ${lines.join('、')} 行${more ? '等' : ''}`, `line ${lines.join(', ')}${more ? ', …' : ''}`);
-});
+  return t(bilingual(`第 ${lines.join('、')} 行${more ? '等' : ''}`, `line ${lines.join(', ')}${more ? ', …' : ''}`));
+}
+
+const describeAllRows = ({ alike }: Option): string =>
+  t(bilingual(`（${count(alike + 1)} 行都这样）`, ` (all ${count(alike + 1)} rows)`));
 const total = computed(() => count((chosen.value?.alike ?? 0) + 1));
 const saveAllLabel = computed(() =>
   bilingual(`记下这 ${total.value} ${isAboutFlats.value ? '套' : '行'}`, `Save all ${total.value}`),
@@ -164,9 +169,15 @@ const allRowsLabel = computed(() => bilingual(`${total.value} 行`, `${total.val
 </script>
 
 <template>
-  <form ref="form" class="card import-question" :aria-labelledby="id" :aria-busy="isBusy" @submit.prevent="submit">
+  <form
+    ref="form"
+    class="card import-question"
+    :aria-labelledby="id"
+    :aria-busy="isBusy"
+    @submit.prevent="submitValues"
+  >
     <p class="soft small">{{ subtitle }}</p>
-    <h2 :id="id">{{ t(row ? words.question(row) : words.name) }}</h2>
+    <h2 :id="id" ref="heading" tabindex="-1">{{ t(row ? words.question(row) : words.name) }}</h2>
     <RowsTable :question="asked.question" :column="asked.cause.column" />
     <dl v-if="cells" class="cells">
       <div v-for="cell in cells" :key="cell.letter">
@@ -174,22 +185,36 @@ const allRowsLabel = computed(() => bilingual(`${total.value} 行`, `${total.val
         <dd lang="zh-CN">{{ cell.text }}</dd>
       </div>
     </dl>
-    <div
-      role="radiogroup"
-      :aria-labelledby="id"
-      :class="{ many: asked.question.rows.length + asked.question.following.length > 2 }"
-    >
-      <label
+    <div :class="{ many: asked.question.rows.length + asked.question.following.length > 2 }">
+      <div
         v-for="option in visibleOptions"
         :key="option.key"
-        class="import-option"
-        :class="{ chosen: option === chosen }"
+        class="import-answer"
+        role="group"
+        :aria-label="t(option.name)"
       >
-        <input type="radio" :name="id" :checked="option === chosen" @change="choose(option)" />
-        <b>{{ t(option.name) }}</b>
-        <span class="soft grow">{{ option.effect && t(option.effect) }}</span>
-        <em v-if="option.answer?.matches_remark">{{ t(TEXTS.matchesRemark) }}</em>
-      </label>
+        <button
+          type="button"
+          class="import-option"
+          :aria-expanded="option.typing && option === chosen"
+          @click="pickByClick($event, option, option.startsWithAll)"
+        >
+          <b>
+            {{ t(option.name) }}{{ option.startsWithAll ? describeAllRows(option) : '' }}
+          </b>
+          <span class="soft grow">{{ option.effect && t(option.effect) }}</span>
+          <em v-if="option.answer?.matches_remark">{{ t(TEXTS.matchesRemark) }}</em>
+        </button>
+        <button
+          v-if="option.answer && option.alike > 0"
+          type="button"
+          class="import-option alike"
+          @click="pickByClick($event, option, !option.startsWithAll)"
+        >
+          <template v-if="option.startsWithAll">{{ t(TEXTS.onlyThisRow) }}</template>
+          <span v-else>{{ t(option.alikeName) }} <small>{{ describeSimilarRows(option) }}</small></span>
+        </button>
+      </div>
     </div>
     <div v-if="chosen?.typing" class="blanks">
       <label v-for="blank in chosen.typing.blanks" :key="blank.column" class="field">
@@ -220,13 +245,13 @@ const allRowsLabel = computed(() => bilingual(`${total.value} 行`, `${total.val
       <span class="soft">{{ t(TEXTS.namesLogged) }}</span>
     </p>
     <footer>
-      <label v-if="chosen && chosen.alike > 0" class="tick">
-        <input v-model="isTicked" type="checkbox" />
-        <span>{{ t(chosen.alikeName) }} <small v-if="similarRowsNote">{{ t(similarRowsNote) }}</small></span>
+      <label v-if="chosen?.typing && chosen.alike > 0" class="tick">
+        <input v-model="isForAll" type="checkbox" />
+        <span>{{ t(chosen.alikeName) }}</span>
       </label>
       <span class="end">
         <button type="button" class="button" @click="queue.move(1)">{{ t(TEXTS.skip) }}</button>
-        <button type="submit" class="button main" :disabled="isBusy">
+        <button v-if="chosen?.typing" type="submit" class="button main" :disabled="isBusy">
           {{ t(isForAll ? saveAllLabel : TEXTS.saveAndNext) }}
         </button>
       </span>

@@ -14,11 +14,11 @@ export interface Option {
   readonly effect?: Bilingual | undefined;
   /** Hides the answer until the user asks for more options. */
   readonly isRare: boolean;
-  /**
-   * The number of other questions that this answer also fits. `alikeName` labels the checkbox that applies it to them.
-   */
+  /** The number of other questions that this answer also fits. `alikeName` labels the way to apply it to them too. */
   readonly alike: number;
   readonly alikeName: Bilingual;
+  /** Whether the answer applies to those questions too, unless the user limits it to this one. */
+  readonly startsWithAll: boolean;
   readonly answer?: Answer;
   readonly typing?: { readonly row: Schema<'QuestionRow'>; readonly blanks: readonly InputField[] };
 }
@@ -155,18 +155,18 @@ function labelApplyToAll(cause: Cause, answer: Answer): Bilingual {
   const others = count(answer.alike);
   if (answer.kind === 'keep_row')
     return bilingual(
-      `备注写明新业主的另 ${others} 套，也只收新业主`,
-      `Do the same for other flats whose remarks mention a new owner (${others})`,
+      `选这个，备注写明新业主的另 ${others} 套，也只收新业主`,
+      `Choose this, also for other flats whose remarks mention a new owner (${others})`,
     );
   if (answer.kind === 'number_of') {
     return bilingual(
-      `另外 ${others} 行也算第${ordinalOf(answer).zh}位的`,
-      `Also assign the ID number to the ${ordinalOf(answer).en} owner in the other rows (${others})`,
+      `选这个，另外 ${others} 行也算第${ordinalOf(answer).zh}位的`,
+      `Choose this, and assign the ID number to the ${ordinalOf(answer).en} owner in the other rows (${others})`,
     );
   }
   return bilingual(
-    `另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`,
-    `Apply to the others (${others})`,
+    `选这个，另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`,
+    `Choose this, also for the others (${others})`,
   );
 }
 
@@ -187,6 +187,7 @@ function listManualOptions(cause: Cause, question: Question): Option[] {
     isRare: typing.rare ?? hasOtherRow,
     alike,
     alikeName: bilingual(`另外 ${count(alike)} 行也这样填`, `Apply to the other rows (${count(alike)})`),
+    startsWithAll: false,
     typing: { row, blanks: typing.blanks },
   }));
 }
@@ -201,6 +202,8 @@ export function listOptions(cause: Cause, question: Question): Option[] {
       isRare: answer.kind === 'leave_out' && cause.topic !== 'outdated',
       alike: answer.alike,
       alikeName: labelApplyToAll(cause, answer),
+      // A file without names needs one answer, not one for each flat.
+      startsWithAll: cause.code === 'owner_missing' && answer.kind === 'owner_unknown' && answer.alike > 0,
       answer,
     }),
   );

@@ -145,7 +145,7 @@ export const TEXTS = {
   skip: bilingual('先跳过', 'Skip for now'),
   saveAndNext: bilingual('记下，问下一个', 'Save and continue'),
   saved: bilingual('已记下', 'saved'),
-  chooseFirst: bilingual('请先选一个答案。', 'Choose an answer first.'),
+  onlyThisRow: bilingual('只有这一行', 'Only this row'),
   matchesDocument: bilingual('证件上就是这样', 'It matches the document'),
   leftOut: bilingual('不收', 'Left out'),
   confirmLeaveOut: bilingual('确定不收', 'Leave out'),
