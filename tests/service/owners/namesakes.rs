@@ -112,6 +112,39 @@ fn unanswered_namesakes_stop_publishing_and_answers_are_logged_and_published(ser
     assert!(!log.contains("王建国"));
 }
 
+fn suggests_merging_only_namesakes_who_all_share_a_private_number(server: &Server) {
+    let rows = [
+        // His wife has the same number.
+        "101,王建国,,13900000001",
+        "102,王建国,,13900000001",
+        "103,孙玉梅,,13900000001",
+        // An agent's number is listed under three names.
+        "201,李秀英,,13900000002",
+        "202,李秀英,,13900000002",
+        "203,赵德柱,,13900000002",
+        "204,钱立军,,13900000002",
+        // The third namesake has another number.
+        "301,张伟,,13900000003",
+        "302,张伟,,13900000003",
+        "303,张伟,,13900000004",
+        "401,刘芳,,",
+        "402,刘芳,,",
+    ];
+    let fixture = DraftPoll::new(server, &rows);
+    let list_suggested = || -> Vec<Value> {
+        let questions = fixture.questions().into_iter();
+        questions
+            .filter(|one| one["is_likely_same"] == true)
+            .map(|one| one["name"].clone())
+            .collect()
+    };
+    assert_eq!(fixture.questions().len(), 4);
+    assert_eq!(list_suggested(), ["王建国"]);
+
+    fixture.answer("different").ok(200);
+    assert!(list_suggested().is_empty(), "an answer is not overruled");
+}
+
 fn unanswered_namesakes_stop_the_announcement(server: &Server) {
     let (id, chair) = create_community(server);
     let community = format!("/api/v1/communities/{id}");
@@ -275,6 +308,7 @@ fn finding_namesakes_in_ten_times_the_flats_costs_at_most_twelve_times_as_much()
 
 stories!(
     unanswered_namesakes_stop_publishing_and_answers_are_logged_and_published,
+    suggests_merging_only_namesakes_who_all_share_a_private_number,
     unanswered_namesakes_stop_the_announcement,
     namesake_decisions_survive_imports_until_a_new_namesake_appears,
     undoing_a_merge_restores_each_owners_name_and_phone,

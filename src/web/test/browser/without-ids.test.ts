@@ -103,3 +103,24 @@ test('a poll is held with a roll that has no ID numbers', async ({ browser, prog
     await visitor.getByRole('heading', { name: '会议公告以后补登、变更的业主' }).waitFor();
   });
 });
+
+test('one button merges the namesakes who share a phone number, except an agent’s', async ({ browser, program }) => {
+  const stage = await Stage.new(program);
+  const owners = ['孙玉梅,1', '孙玉梅,1', '钱立军,2', '钱立军,2', '周国庆,3', '周国庆,3', '何秀芝,3', '施永康,3'];
+  const rows = owners.map((owner, index) => `1,${101 + index},80,${owner.replace(',', ',1390000000')}`);
+  const buffer = Buffer.from(['楼栋,房号,建筑面积,业主姓名,手机号', ...rows].join('\n'));
+
+  const { page, complaints } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/roll/import`);
+  await page.getByLabel('选择名册文件').setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer });
+  await page.getByRole('button', { name: '采用这份名册' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
+  await page.getByRole('link', { name: '下一步：核对同名业主' }).click();
+
+  await page.getByRole('button', { name: '姓名、电话都相同的 2 组，每组算一个人' }).click();
+  await expect(page.getByText('已核对：是同一个人')).toHaveCount(2);
+  await expect(page.locator('.namesakes', { hasText: '周国庆' })).toContainText('是同一个人吗？');
+
+  await page.locator('.namesakes', { hasText: '孙玉梅' }).getByRole('button', { name: '撤销' }).click();
+  await page.getByRole('button', { name: '姓名、电话都相同的 1 组' }).waitFor();
+  expect(complaints).toEqual([]);
+});

@@ -36,6 +36,10 @@ struct NamesakeQuestion {
     name: String,
     /// Whether staff have checked these owners. A new namesake reopens the question.
     is_answered: bool,
+    /// Whether the question is open and can be answered `same` without asking the owners. They all
+    /// share a phone number that the roll lists under at most two names, and at most one of them
+    /// has an ID number.
+    is_likely_same: bool,
     /// The people whom the roll currently counts under this name.
     owners: Vec<Namesake>,
 }
@@ -56,7 +60,8 @@ struct Namesake {
 }
 
 impl From<QuestionDetails> for NamesakeQuestion {
-    fn from(QuestionDetails { question, is_answered, phone_groups }: QuestionDetails) -> Self {
+    fn from(details: QuestionDetails) -> Self {
+        let QuestionDetails { question, is_answered, phone_groups, is_likely_same } = details;
         let name = question.owners.first().map_or_default(|owner| owner.name.clone());
         let owners =
             question.owners.into_iter().zip(phone_groups).map(|(owner, phone_group)| Namesake {
@@ -65,7 +70,7 @@ impl From<QuestionDetails> for NamesakeQuestion {
                 is_merged: owner.is_merged,
                 phone_group,
             });
-        Self { id: question.id, name, is_answered, owners: owners.collect() }
+        Self { id: question.id, name, is_answered, is_likely_same, owners: owners.collect() }
     }
 }
 

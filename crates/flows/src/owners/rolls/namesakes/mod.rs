@@ -8,6 +8,7 @@
 
 mod answer;
 mod search;
+mod shared_phone;
 
 use std::collections::HashMap;
 
@@ -45,6 +46,8 @@ pub struct QuestionDetails {
     pub is_answered: bool,
     /// A group number for each owner, starting at 1. Owners in a group share a phone number.
     pub phone_groups: Vec<Option<usize>>,
+    /// Whether the question is open, and a shared phone number suggests that all are one person.
+    pub is_likely_same: bool,
 }
 
 /// Returns the id of the newest version and its questions. Unanswered ones come first, starting
@@ -62,9 +65,13 @@ pub fn read_questions(
     let keys: Vec<OwnerId> = owners.map(|owner| owner.key.clone()).collect();
     let phones = contact::load_all_numbers(ctx, community, &keys)?;
 
+    let unanswered = questions.0.iter().filter(|question| !answers.cover(&question.owners));
+    let likely_same = shared_phone::find_likely_same(ctx, &version, unanswered, &phones)?;
+
     let add_details = |question: &Question| QuestionDetails {
         is_answered: answers.cover(&question.owners),
         phone_groups: group_by_phone(&question.owners, &phones),
+        is_likely_same: likely_same.contains(question.id.as_str()),
         question: question.clone(),
     };
     let mut details: Vec<QuestionDetails> = questions.0.iter().map(add_details).collect();

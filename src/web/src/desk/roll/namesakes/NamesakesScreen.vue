@@ -20,7 +20,7 @@ import {
   type Answer,
   type Choice,
 } from './questions.ts';
-import { chooseRest, TEXTS } from './words.ts';
+import { acceptLikely, chooseRest, TEXTS } from './words.ts';
 
 const PAGE_SIZE = 20;
 /** The button that answers all remaining questions appears only when at least this many are left. */
@@ -44,6 +44,13 @@ const answers = computed(() =>
 );
 const remainingQuestions = computed(() =>
   unanswered.value.filter((question) => !sharesPhone(question) && !choices.has(question.id)),
+);
+
+/** The suggested merges, except those that the user has started to answer differently. */
+const likelyAnswers = computed(() =>
+  questions.value
+    .filter(({ id, is_likely_same: isLikely }) => isLikely && (choices.get(id)?.verdict ?? 'same') === 'same')
+    .map((question) => toAnswer(question.id, createChoice(question, 'same'))),
 );
 
 function chooseDifferentForRest(): void {
@@ -88,6 +95,11 @@ const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
         {{ t(TEXTS.done) }}{{ ' ' }}<RouterLink to="/">{{ t(TEXTS.next) }}</RouterLink>
       </p>
       <p v-if="hasFrozenPoll" class="panel warn">{{ t(TEXTS.frozen) }}</p>
+      <p v-if="mayAnswer && likelyAnswers.length > 0">
+        <button type="button" class="button main" :disabled="sending" @click="save(likelyAnswers, TEXTS.saved)">
+          {{ t(acceptLikely(likelyAnswers.length)) }}
+        </button>
+      </p>
       <NamesakeCard
         v-for="question in questions.slice(0, shownCount)"
         :key="question.id"
@@ -107,7 +119,8 @@ const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
       <p v-if="mayAnswer && unanswered.length > 0">
         <button
           type="button"
-          class="button main"
+          class="button"
+          :class="{ main: likelyAnswers.length === 0 }"
           :disabled="sending || answers.length === 0"
           @click="save(answers, TEXTS.saved)"
         >

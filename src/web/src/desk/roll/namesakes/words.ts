@@ -38,6 +38,12 @@ export const describeResult = (people: number): Bilingual =>
     ? bilingual('已核对：是同一个人', 'Checked: the same person')
     : bilingual(`已核对：是 ${people} 个不同的人`, `Checked: ${people} different people`);
 
+export const acceptLikely = (count: number): Bilingual =>
+  bilingual(
+    `姓名、电话都相同的 ${count} 组，每组算一个人`,
+    `Count each group with the same name and phone number as one person (${count})`,
+  );
+
 export const chooseRest = (count: number): Bilingual =>
   bilingual(
     `没有相同电话的 ${count} 组，都选“只是同名”`,
