@@ -2,9 +2,41 @@
 import { chooseAuthority, openTab, sitDown } from './desk.ts';
 import { expect, test } from './fixtures.ts';
 import { readCodes } from './copier.ts';
+import { invite } from './guest.ts';
 import { axeViolations, shoot } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { appointTellers } from './tellers.ts';
+
+test('one button copies a trustee’s link, and makes a new one only if the tab has none', async ({
+  browser,
+  program,
+}) => {
+  const stage = await Stage.new(program);
+  await stage.toAnnouncement();
+  const { page, complaints } = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `/c/${stage.community}/p/${stage.poll}/opening`,
+  );
+  await page.getByRole('button', { name: '指定保管人' }).click();
+  for (const [index, name] of ['街道办', '居委会', '业主代表'].entries())
+    await page.getByLabel(`保管人 ${index + 1}`, { exact: true }).fill(name);
+  await page.getByRole('button', { name: '指定这些人' }).click();
+
+  await expect(page.getByRole('button', { name: '复制链接，发给他' })).toHaveCount(3);
+  const first = await invite(page, '居委会');
+  expect(await invite(page, '居委会')).toBe(first);
+  await shoot(page, 'desk-trustee-links');
+
+  await page.evaluate(() => {
+    for (const key of Object.keys(sessionStorage)) if (key.includes('trustee-links')) sessionStorage.removeItem(key);
+  });
+  await page.reload();
+  await expect(page.getByRole('button', { name: '复制新链接（旧的作废）' })).toHaveCount(3);
+  expect(await invite(page, '居委会')).not.toBe(first);
+  expect(complaints).toEqual([]);
+});
 
 test('the service generates the slips, and staff print and replace them', async ({ browser, program }) => {
   const stage = await Stage.new(program);

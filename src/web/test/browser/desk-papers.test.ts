@@ -125,8 +125,8 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       await page.getByText('把链接发给：赵书记').waitFor();
       // The link survives a reload. Another tab cannot show it, and offers to create a new one.
       await page.reload();
-      await page.getByRole('button', { name: '通知、提醒他' }).click();
-      expect(await page.locator('.trustees .words').innerText()).toContain('/trustee#');
+      await page.getByRole('button', { name: '复制链接，发给他' }).waitFor();
+      expect(await invite(page, '赵书记')).toContain('/trustee#');
       await page.evaluate(() => {
         for (const key of Object.keys(sessionStorage))
           if (key.includes('trustee-links')) sessionStorage.removeItem(key);

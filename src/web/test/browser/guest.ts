@@ -19,15 +19,18 @@ export async function download(button: Locator, folder: string): Promise<string>
   return path;
 }
 
-/** Returns the link from a trustee's invitation message, rewritten to the console's origin. */
+/** Copies a trustee's invitation, and returns its link, rewritten to the console's origin. */
 export async function invite(desk: Page, name: string): Promise<string> {
-  const row = desk.locator('.trustees > li', { hasText: name }).first();
-  await row.getByRole('button', { name: '通知、提醒他' }).click();
-  if (!(await row.locator('.words').innerText()).includes('http'))
-    await row.getByRole('button', { name: '他没有链接' }).click();
-  const { pathname, hash } = new URL(
-    /http\S+/.exec(await row.locator('.words', { hasText: 'http' }).innerText())?.[0] ?? '',
-  );
+  await desk.evaluate(() => {
+    document.body.dataset['copied'] = '';
+    const writeText = (text: string): Promise<void> => Promise.resolve(void (document.body.dataset['copied'] = text));
+    Object.defineProperty(navigator, 'clipboard', { value: { writeText }, configurable: true });
+  });
+
+  await desk.locator('.trustees > li', { hasText: name }).first().getByRole('button').click();
+  await expect(desk.locator('body')).toHaveAttribute('data-copied', /http/);
+  const copied = await desk.locator('body').getAttribute('data-copied');
+  const { pathname, hash } = new URL(/http\S+/.exec(copied ?? '')?.[0] ?? '');
   return new URL(pathname + hash, desk.url()).href;
 }
 

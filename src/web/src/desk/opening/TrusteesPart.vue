@@ -74,7 +74,9 @@ const rows = computed(() =>
     return {
       ...trustee,
       task,
-      hasLink: Boolean(link),
+      link,
+      /** The link of a trustee who has begun is only replaced on request, because they may be using it. */
+      needsNewLink: !link && task === 1,
       status: task ? STANDINGS[task] : completedLabel,
       words: task ? t(askTrustee(trustee.name, title, task, link, Boolean(trustee.member))) : '',
     };
@@ -101,8 +103,8 @@ useRepeat(
   () => emit('changed'),
 );
 
-/** The position of the trustee whose reminder is expanded, or 0 for none. */
-const expandedTrusteeNumber = ref(0);
+/** The trustee whose text is shown for copying by hand, because the browser refused to copy it. */
+const uncopiedPlace = ref<number>();
 const { sending, problem, wrong, send } = useForm();
 const uploadFile = (trustee: Colleague, input: HTMLInputElement): Promise<void> =>
   send(async () => {
@@ -117,8 +119,16 @@ const uploadFile = (trustee: Colleague, input: HTMLInputElement): Promise<void> 
     emit('changed');
   });
 
-const renewLink = ({ place }: Colleague): Promise<void> =>
-  send(async () => void (await makeLink(community, poll, place)));
+async function renewLink({ place }: Colleague): Promise<boolean> {
+  const previous = linkOf(poll, place);
+  await send(async () => void (await makeLink(community, poll, place)));
+  return linkOf(poll, place) !== previous;
+}
+
+function labelCopyButton({ link, needsNewLink }: { link: string | undefined; needsNewLink: boolean }): Bilingual {
+  if (needsNewLink) return TEXTS.copyNewLink;
+  return link ? TEXTS.copyLink : TEXTS.copyReminder;
+}
 
 /**
  * Downloads the state that the offline trustee page needs. The number in the file name increases with each
@@ -171,33 +181,17 @@ const saveRoundLabel = computed(() =>
       >
         {{ t(TEAM.myKey) }}
       </RouterLink>
-      <template v-if="mayManage && trustee.task && !isTeam">
-        <button
-          type="button"
-          class="small-button"
-          :aria-expanded="expandedTrusteeNumber === trustee.place"
-          @click="expandedTrusteeNumber = expandedTrusteeNumber === trustee.place ? 0 : trustee.place"
-        >
-          {{ t(expandedTrusteeNumber === trustee.place ? TEXTS.hide : TEXTS.words) }}
-        </button>
-        <div v-if="expandedTrusteeNumber === trustee.place" class="panel">
-          <p v-if="!trustee.hasLink" class="panel warn">{{ t(TEXTS.linkMissing) }}</p>
-          <p class="words">{{ trustee.words }}</p>
-          <CopyButton class="button" :class="{ main: trustee.hasLink || trustee.task !== 1 }" :text="trustee.words">
-            {{ t(TEXTS.copy) }}
-          </CopyButton>
-          <button
-            v-if="!trustee.hasLink"
-            type="button"
-            class="button"
-            :class="{ main: trustee.task === 1 }"
-            :disabled="sending"
-            @click="renewLink(trustee)"
-          >
-            {{ t(TEXTS.noLink) }}
-          </button>
-        </div>
-      </template>
+      <CopyButton
+        v-if="mayManage && trustee.task && !isTeam"
+        class="small-button"
+        :text="trustee.words"
+        :prepare="trustee.needsNewLink ? () => renewLink(trustee) : undefined"
+        :disabled="sending"
+        @failed="uncopiedPlace = trustee.place"
+      >
+        {{ t(labelCopyButton(trustee)) }}
+      </CopyButton>
+      <p v-if="uncopiedPlace === trustee.place" class="panel words">{{ trustee.words || trustee.link }}</p>
     </li>
   </ul>
   <template v-if="mayManage">
@@ -227,12 +221,15 @@ const saveRoundLabel = computed(() =>
       <ul class="lines trustees">
         <li v-for="trustee in rows" :key="trustee.place">
           <strong lang="zh-CN">{{ trustee.name }}</strong>
-          <CopyButton v-if="linkOf(poll, trustee.place)" class="small-button" :text="linkOf(poll, trustee.place) ?? ''">
-            {{ t(TEXTS.copyLink) }}
+          <CopyButton
+            class="small-button"
+            :text="trustee.link ?? ''"
+            :prepare="() => renewLink(trustee)"
+            :disabled="sending"
+            @failed="uncopiedPlace = trustee.place"
+          >
+            {{ t(TEXTS.copyNewLink) }}
           </CopyButton>
-          <button type="button" class="small-button" :disabled="sending" @click="renewLink(trustee)">
-            {{ t(TEXTS.makeLink) }}
-          </button>
         </li>
       </ul>
     </FoldPart>

@@ -163,19 +163,16 @@ export const TEXTS = {
   ),
   name: bilingual('指定这些人', 'Confirm trustees'),
 
-  sendLinks: bilingual('请点名字后面的“通知、提醒他”，把链接发给：', 'Choose “Invite or remind” to send the link to: '),
+  sendLinks: bilingual('不要发到群里，请单独把链接发给：', 'Send each link privately, never to a group chat: '),
+  copyLink: bilingual('复制链接，发给他', 'Copy the link to send'),
+  copyNewLink: bilingual('复制新链接（旧的作废）', 'Copy a new link (cancels the old one)'),
+  copyReminder: bilingual('复制提醒，发给他', 'Copy a reminder to send'),
   call: bilingual('过一会儿还没好，请打电话给：', 'If there is no progress soon, call: '),
   allDid: bilingual('钥匙做好了。', 'The key is ready.'),
   lastRound: bilingual(
     '钥匙做好以后，请把最新的文件再发给他一次，直到他那边也说做好了。',
     'Once the key is ready, send the trustee the latest file again so that their page also shows it as finished.',
   ),
-  words: bilingual('通知、提醒他', 'Invite or remind'),
-  linkMissing: bilingual(
-    '链接只留在生成它的那个窗口里，所以这段话里没有。还没有发给他的，请先生成一个新的。',
-    'This message has no link, because links are only available in the tab that created them. If the trustee never received theirs, create a new one first.',
-  ),
-  noLink: bilingual('他没有链接：生成一个新的', 'Create a new link for them'),
   byFiles: bilingual('有人不联网，用文件来回传', 'Exchange files with an offline trustee'),
   byFilesHow: bilingual(
     '把下面的网页和“给他的文件”发给他，再放进他发回的文件。每一轮都重新存一份发给他。',
@@ -186,16 +183,12 @@ export const TEXTS = {
     '下载完整档案（文件名是 full-record.zip，不用解压），只发给保管人',
     'Download full-record.zip and send it only to the trustee, without unzipping it',
   ),
-  hide: bilingual('收起', 'Hide'),
-  copy: bilingual('复制，发给他', 'Copy the message'),
   takeFile: bilingual('放进他发来的文件', 'Upload their file'),
-  link: bilingual('专用链接', 'Personal links'),
+  link: bilingual('链接丢了，或者发错了人', 'A link is lost, or went to the wrong person'),
   linkNote: bilingual(
-    '链接只发给本人，不要发到群里。生成新链接，旧的就不能用了；钥匙不受影响。',
-    'Send each link only to its trustee, never to a group chat. A new link replaces the old one and does not affect the key.',
+    '链接只发给本人，不要发到群里。换链接不影响钥匙。',
+    'Send each link only to its trustee, never to a group chat. A new link does not affect the key.',
   ),
-  makeLink: bilingual('生成新链接', 'Create a new link'),
-  copyLink: bilingual('复制链接', 'Copy the link'),
 
   publishes: bilingual('会公开什么', 'What becomes public'),
   fixes: bilingual('做了以后', 'What cannot be undone'),

@@ -1,10 +1,15 @@
 <script setup lang="ts">
 /** A button that copies text to the clipboard. */
-import { ref, watch } from 'vue';
+import { nextTick, ref, watch } from 'vue';
 import { bilingual, t } from '../../i18n/index.ts';
 
 defineOptions({ inheritAttrs: false });
-const { text } = defineProps<{ text: string }>();
+const { text, prepare } = defineProps<{
+  text: string;
+  /** Work that changes `text` before it is copied. Returns whether it succeeded. */
+  prepare?: (() => Promise<boolean>) | undefined;
+}>();
+const emit = defineEmits<{ failed: [] }>();
 const state = ref<'' | 'copied' | 'failed'>('');
 watch(
   () => text,
@@ -25,12 +30,18 @@ function copyBySelection(): boolean {
 }
 
 async function copy(): Promise<void> {
+  if (prepare) {
+    if (!(await prepare())) return;
+    await nextTick();
+  }
+
   try {
     await navigator.clipboard.writeText(text);
     state.value = 'copied';
   } catch {
     state.value = copyBySelection() ? 'copied' : 'failed';
   }
+  if (state.value === 'failed') emit('failed');
 }
 
 const COPIED = bilingual('已复制', 'Copied');
