@@ -1,4 +1,4 @@
-/** Tests the tasks, calendar and charts on the staff console's home screen. */
+/** Tests the tasks, schedule and charts on the staff console's home screen. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { buildingOf } from '../src/base/candidate.ts';
 import type { Schema } from '../src/base/query.ts';
@@ -134,7 +134,7 @@ it('the calendar takes the filing deadline from its task, and omits it if there 
     createTask('file_result', { poll: 'other', due: '2027-02-01' }),
   ];
   const daysWith = (own: typeof tasks): string[] =>
-    listDates({ ...poll, state: 'final' }, timeline, own).milestones.map((one) => nameDay(one.day).zh);
+    listDates({ ...poll, state: 'final' }, timeline, own).map((one) => nameDay(one.day).zh);
   expect([daysWith(tasks), daysWith([]), findFilingDay('p', tasks)]).toEqual([['1月25日'], [], '2027-01-25']);
 });
 
@@ -194,18 +194,6 @@ it('the committee screen lists the tasks of its elections, including a failed on
 });
 
 it('a planned period is shaded from its notice’s posting date, and a poll that never opened is not shaded', () => {
-  const plan: Schema<'PlanStage'>[] = [
-    {
-      state: 'candidates_published',
-      from: '2027-01-19',
-      post_by: '2027-01-21',
-      until: '2027-01-28',
-      provisional: false,
-    },
-  ];
-  expect(listPlanned(plan).spans.map(({ kind, first, last }) => [kind, nameDay(first).zh, last - first])).toEqual([
-    ['expected', '1月21日', 7],
-  ]);
   const { poll, timeline } = createProgress({ state: 'announced', stops: [] }, [
     { period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' },
   ]);
@@ -213,10 +201,9 @@ it('a planned period is shaded from its notice’s posting date, and a poll that
     '2027-01-10T02:00:00Z',
     undefined,
   ]);
-  const countDays = (kind: string): number =>
-    listDates(poll, timeline, [createTask(kind, { poll: 'p' })]).milestones.length;
+  const countDays = (kind: string): number => listDates(poll, timeline, [createTask(kind, { poll: 'p' })]).length;
   expect([countDays('name_trustees'), countDays('cancel_lapsed')]).toEqual([2, 0]);
-  expect(listDates(poll, { ...timeline, state: 'cancelled' }, []).milestones).toEqual([]);
+  expect(listDates(poll, { ...timeline, state: 'cancelled' }, [])).toEqual([]);
 });
 
 it('the result is listed after the close of voting on the same day, and a delayed start is only an estimate', () => {
@@ -225,13 +212,13 @@ it('the result is listed after the close of voting on the same day, and a delaye
   const meeting = { announced_at: '', package: '', opens: '2027-01-30T01:00:00Z', closes: '2027-02-14T09:00:00Z' };
   const poll = { ...progress.poll, meeting };
   const delayed = { ...progress.timeline, start_delayed: true };
-  const { spans, milestones } = listDates(poll, progress.timeline, []);
-  expect([spans.length, milestones.map(({ name }) => name.zh)]).toEqual([1, ['投票开始', '投票截止', '公布结果']]);
-  expect(listDates(poll, delayed, []).spans).toEqual([]);
+  const milestones = listDates(poll, progress.timeline, []);
+  expect(milestones.map(({ name }) => name.zh)).toEqual(['投票开始', '投票截止', '公布结果']);
+  expect(listDates(poll, delayed, [])[0]?.name.zh).toBe('原定开始投票，开始时间待定');
   expect(writePollPost({ ...progress, poll, timeline: delayed })?.lines.join()).toContain('开始时间待定');
   const expected = { ...delayed, expected_start: '2027-02-03' };
   expect(writePollPost({ ...progress, poll, timeline: expected })?.lines.join()).toContain('预计推迟到2月3日');
-  const [start] = listDates(poll, expected, []).milestones;
+  const [start] = listDates(poll, expected, []);
   expect([nameDay(start!.day).zh, start?.plan]).toEqual(['2月3日', 'proposed']);
 });
 
@@ -239,7 +226,7 @@ it('a plan is in date order when nominations close before the review begins', ()
   const plan: Schema<'PlanStage'>[] = [
     { state: 'nominating', from: '2027-01-12', until: '2027-01-11', provisional: false },
   ];
-  expect(listPlanned(plan).milestones.map(({ name }) => name.zh)).toEqual(['报名截止', '开始审查报名']);
+  expect(listPlanned(plan).map(({ name }) => name.zh)).toEqual(['报名截止', '开始审查报名']);
 });
 
 it('dates are provisional in a year whose holidays have not been entered', () => {
@@ -247,7 +234,7 @@ it('dates are provisional in a year whose holidays have not been entered', () =>
     { state: 'announced', from: '2027-12-20', provisional: false },
     { state: 'final', from: '2028-02-01', provisional: true },
   ];
-  expect(listPlanned(plan).milestones.map((one) => one.plan)).toEqual(['proposed', 'provisional']);
+  expect(listPlanned(plan).map((one) => one.plan)).toEqual(['proposed', 'provisional']);
 });
 
 it('the map’s colour ranges have no gaps or overlaps, for small stairwells and towers', () => {

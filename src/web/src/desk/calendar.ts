@@ -12,7 +12,7 @@ export const dayNamed = (date: string): Bilingual => omitThisYear(figures.dayNam
 export const moment = (time: string | number): Bilingual => omitThisYear(figures.moment(time));
 export const deadline = (time: string): Bilingual => omitThisYear(figures.deadline(time));
 
-/** Omits the year in English too. Use it only where space is tight, such as on a chart axis or in a calendar cell. */
+/** Omits the year in English too. Use it only where space is tight, such as on a chart axis. */
 export const omitYear = (date: Bilingual): Bilingual =>
   bilingual(figures.short(date).zh, date.en.replace(/ \d{4}/, ''));
 

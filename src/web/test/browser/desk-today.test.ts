@@ -86,6 +86,10 @@ test('Today follows an election through every phase beside another poll', async 
     await expectElection(page, stage, /准备/, 'draft');
     await expect(page.locator('.running .card')).toHaveText([new RegExp(ROOF)]);
 
+    await page.locator('.road').click();
+    await page.getByRole('heading', { name: '全部日程' }).waitFor();
+    await goTo(page, '今天', '今天');
+
     await stage.publishRoll();
     await stage.waitFor('roll');
     await stage.step('open-nomination', {});

@@ -95,7 +95,6 @@ const milestones = computed(() => {
   const pollTasks = tasks.value.map(({ task }) => task);
   return progressQuery.value
     ? listDates(progressQuery.value.poll, progressQuery.value.timeline, pollTasks, context.community.value?.group_until)
-        .milestones
     : [];
 });
 

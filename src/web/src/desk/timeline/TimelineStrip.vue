@@ -53,7 +53,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Bilingual |
   const date = state === 'filed' ? filingDay : plannedDay;
   if (date === undefined) return undefined;
 
-  // Filing can be due before the result is final. That would look out of order here, so only the calendar shows it.
+  // Filing can be due before the result is final. That would look out of order here, so only the schedule shows it.
   if (
     state === 'filed' &&
     !brief &&

@@ -44,6 +44,6 @@ const isNew = computed(() =>
     <p v-if="communityWork.group_until" class="panel">
       {{ t(describeGroupDeadline(dayNamed(communityWork.group_until))) }}
     </p>
-    <DatesCard :milestones="listPlanned(communityWork.plan).milestones" />
+    <DatesCard :milestones="listPlanned(communityWork.plan)" />
   </template>
 </template>

@@ -1,29 +1,29 @@
 <script setup lang="ts">
 /**
- * The Today screen during an election, or with a single poll: its timeline, next step, figures and calendar. The task
+ * The Today screen during an election, or with a single poll: its timeline, next step and figures. The task
  * list covers the whole community, and anything else that is in progress follows below.
  */
+import { ChevronRight } from 'lucide';
 import { computed, defineAsyncComponent } from 'vue';
 import { people } from '../../base/figures.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
-import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
 import { readResult } from '../result/result.ts';
 import { mayOpen } from '../timeline/access.ts';
-import { dayAt, listDates } from '../timeline/dates.ts';
 import NextCard from '../timeline/NextCard.vue';
 import { isCounted, readProgress } from '../timeline/progress.ts';
 import TimelineStrip from '../timeline/TimelineStrip.vue';
+import { TEXTS as TIMELINE } from '../timeline/words.ts';
 import { includeBoxes, isUnknown } from '../voting/estimate.ts';
 import { rankStairs, subtract } from '../voting/gap.ts';
 import { readTurnout } from '../voting/stairs.ts';
 import { nameStair } from '../words.ts';
 import { choosePlace, isAboutOnePoll, isDue, loadWork, rolesIn, tasksOf, type Task } from '../work.ts';
-import MonthCard from './MonthCard.vue';
 import StateCard from './StateCard.vue';
 import TaskCard from './TaskCard.vue';
 import { listTasks } from './tasks.ts';
@@ -86,7 +86,12 @@ const verdict = computed(() => {
 
 <template>
   <AskedPart v-slot="{ value: { progress, counted } }" :asked="pollQuery">
-    <div class="card road-card minor"><TimelineStrip :progress="progress" brief /></div>
+    <RouterLink class="card road-card minor" :to="linkTo('', communityWork.community, poll.poll)">
+      <TimelineStrip :progress="progress" brief />
+      <span class="all-dates">
+        {{ t(TIMELINE.allDates) }}<AppIcon :icon="ChevronRight" />
+      </span>
+    </RouterLink>
     <div class="grid dashboard">
       <NextCard :progress="progress" :line="nextTask" @done="refresh">
         <p v-if="priorityStairwells.length > 0">
@@ -111,20 +116,8 @@ const verdict = computed(() => {
         </template>
       </NextCard>
       <StateCard :progress="progress" :turnout="progress.timeline.voting ?? counted?.result.certified.participation" />
-      <TaskCard :community-work="communityWork" :tasks="tasks.filter((line) => line !== nextTask)" :poll="poll.poll" />
-      <MonthCard
-        :dates="
-          listDates(
-            progress.poll,
-            progress.timeline,
-            tasks.map(({ task }) => task),
-            communityWork.group_until,
-          )
-        "
-        :today="dayAt(serviceNow())"
-        :to="linkTo('', communityWork.community, poll.poll)"
-      />
     </div>
+    <TaskCard :community-work="communityWork" :tasks="tasks.filter((line) => line !== nextTask)" :poll="poll.poll" />
     <RunningCards
       v-if="otherBusiness"
       :heading="TEXTS.alsoRunning"

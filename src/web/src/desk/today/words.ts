@@ -28,10 +28,6 @@ export const TEXTS = {
   signatures: bilingual('钥匙保管人签名', 'Trustees sign'),
   shares: bilingual('钥匙保管人开票', 'Trustees decrypt the totals'),
   items: bilingual('这次表决的事项', 'What will be voted on'),
-  calendar: bilingual('日程', 'Calendar'),
-  votingDays: bilingual('投票期', 'voting'),
-  postedDays: bilingual('公示、公告期', 'on display'),
-  expectedDays: bilingual('贴好后公示（预计）', 'on display once posted'),
 
   noPoll: bilingual(
     '这个小区现在没有进行中的业主大会表决。',
