@@ -153,6 +153,26 @@ fn a_reviewer_can_take_back_her_rejection_of_a_live_check(server: &Server) {
     assert_eq!(absent.read_stage(), "needs_live_check");
     assert_eq!(absent.read()["enrolment"]["live_approvals"], 0);
     assert_eq!(vote.list_logged("claim.reopened").len(), 1);
+
+    absent.approve_live(&vote.member, "video").ok(200);
+    let undo = json!({ "reason": "other_holder", "undo": true });
+    absent.decide(&vote.member, "reject", &undo).ok(200);
+    absent.approve(&vote.member).ok(200);
+    assert_eq!(absent.read_stage(), "needs_live_check");
+}
+
+fn a_photo_whose_approval_is_revoked_returns_to_the_queue(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let registration = vote.enrol(&owner(0));
+    let chair = &vote.open.poll.chair;
+    let checks = format!("/api/v1/communities/{}/identity-checks", vote.open.poll.community);
+    let revocation = json!({ "check": chair.get(&checks).ok(200)["items"][0]["check"]["id"] });
+    chair.post(&format!("{checks}/revoke"), &revocation).ok(200);
+
+    assert_eq!(vote.scan(0, &registration).status, 403);
+    assert_eq!(list_rooms(&vote.read_queue(&vote.supervisor), "in_review"), ["101"]);
+    registration.approve(&vote.supervisor).ok(200);
+    vote.scan(0, &registration).ok(200);
 }
 
 fn a_photo_is_shown_only_to_those_who_need_it_and_each_view_is_logged(server: &Server) {
@@ -284,6 +304,7 @@ fn the_event_feed_reports_what_needs_review_and_each_decision(server: &Server) {
 }
 
 stories!(
+    a_photo_whose_approval_is_revoked_returns_to_the_queue,
     a_chair_is_not_asked_to_review_the_registrations_that_she_must_leave_to_members,
     a_reviewer_can_take_back_her_rejection_of_a_live_check,
     a_chair_with_a_conflict_of_interest_decides_no_registration,

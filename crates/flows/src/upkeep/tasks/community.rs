@@ -8,7 +8,6 @@ use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::language::Text;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::Community;
-use yepiao_store::accounts::membership;
 use yepiao_store::governance::issue::IssueState;
 use yepiao_store::upkeep::overview::{self, IssueBacklog};
 use yepiao_store::upkeep::task::{Cancellation, ClaimKinds};
@@ -22,7 +21,7 @@ use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{cancellations, days, place};
-use crate::voting::enrolments::queue;
+use crate::voting::enrolments::{queue, review};
 use crate::{CommunityAccess, Context, Permission, Result};
 
 const REHEARSE: Template = Template {
@@ -190,7 +189,7 @@ fn build_backlog_task(
                 // Supervisors cannot decide corrections of the roll.
                 task.roles = GROUP;
             } else if registrations == backlog.count
-                && membership::count(ctx.conn, &community.id, Role::Member)? > 0
+                && review::has_reviewer(ctx, &community.id, &[Role::Member])?
             {
                 // The chair prints the slips, so her approvals would open no ballot.
                 task.roles = &[Role::Member, Role::Supervisor];

@@ -3,9 +3,9 @@
 use std::collections::{HashMap, HashSet};
 
 use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{ClaimId, CommunityId};
-use yepiao_store::owners::claim::{self, ClaimStatus};
-use yepiao_store::owners::enrolment::{self, Enrolment, Way};
+use yepiao_store::ids::CommunityId;
+use yepiao_store::owners::claim::ClaimStatus;
+use yepiao_store::owners::enrolment::{self, Way};
 use yepiao_store::owners::roll;
 use yepiao_store::upkeep::task;
 use yepiao_store::{TimeDelta, Timestamp};
@@ -133,15 +133,7 @@ fn find_start_of_wait(standing: &Standing) -> Timestamp {
 
 fn load_recent(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Standing>> {
     let rows = enrolment::list_recent(ctx.conn, community, ctx.now - VALID_FOR)?;
-    let mut enrolments: HashMap<ClaimId, Enrolment> =
-        rows.into_iter().map(|row| (row.id.clone(), row)).collect();
-
-    let claims = claim::by_ids(ctx.conn, &Vec::from_iter(enrolments.keys()))?;
-    let pairs = claims.into_iter().filter_map(|claim| {
-        let enrolment = enrolments.remove(&claim.id)?;
-        Some((claim, enrolment))
-    });
-    standing::load_all(ctx, community, pairs.collect())
+    standing::load_with_claims(ctx, community, rows)
 }
 
 struct Applicant {

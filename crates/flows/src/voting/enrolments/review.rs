@@ -5,7 +5,7 @@ use yepiao_election::channels::approval::Method;
 use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{ClaimId, FileId, IdentityCheckId, RollId};
+use yepiao_store::ids::{AccountId, ClaimId, CommunityId, FileId, IdentityCheckId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 use yepiao_store::voting::voter;
@@ -28,11 +28,13 @@ use crate::voting::enrolments::standing::{self, Stage, Standing};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result};
 
-/// Whether the caller faces a recall, works for the property company or has a stake in a running
-/// poll. Such a person decides nothing about a registration.
-fn has_conflict(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<bool> {
-    let community = access.community();
-    let account = &access.caller().account;
+/// Whether an account's owner faces a recall, works for the property company or has a stake in a
+/// running poll. Such a person decides nothing about a registration.
+fn has_conflict(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<bool> {
     let memberships = membership::list_in_community(ctx.conn, community, account)?;
     if memberships.iter().any(|membership| membership.property_staff)
         || guards::is_under_recall(ctx, community, account)?
@@ -49,8 +51,33 @@ fn has_conflict(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<bool>
     Ok(false)
 }
 
+/// Whether somebody besides the chairs has one of these roles, and no conflict of interest.
+pub(crate) fn has_reviewer(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    roles: &[Role],
+) -> Result<bool> {
+    let staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?;
+    let list_accounts = |roles: &[Role]| -> Vec<&AccountId> {
+        let rows = staff.iter().filter(|row| roles.contains(&row.membership.role));
+        rows.map(|row| &row.membership.account_id).collect()
+    };
+
+    let chairs = list_accounts(&[Role::Chair]);
+    for account in list_accounts(roles) {
+        if !chairs.contains(&account) && !has_conflict(ctx, community, account)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 fn check_no_conflict(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
-    if has_conflict(ctx, access)? { Err(Refusal::ReviewerBarred.into()) } else { Ok(()) }
+    if has_conflict(ctx, access.community(), &access.caller().account)? {
+        Err(Refusal::ReviewerBarred.into())
+    } else {
+        Ok(())
+    }
 }
 
 /// For each owner, returns why the caller may not approve them as a reviewer.
@@ -59,7 +86,7 @@ pub(crate) fn list_hindrances(
     access: &CommunityAccess,
     owners: &[&Owner],
 ) -> Result<Vec<Option<Refusal>>> {
-    if has_conflict(ctx, access)? {
+    if has_conflict(ctx, access.community(), &access.caller().account)? {
         return Ok(vec![Some(Refusal::ReviewerBarred); owners.len()]);
     }
 
@@ -74,33 +101,14 @@ pub(crate) fn list_hindrances(
         }
     }
 
-    if !are_slips_issued && will_print_slips_for_colleagues(ctx, access)? {
+    // A chair's approvals lapse when she issues the slips, so she leaves them to any colleague.
+    if !are_slips_issued
+        && access.roles().contains(&Role::Chair)
+        && has_reviewer(ctx, access.community(), &[Role::Member, Role::Supervisor])?
+    {
         hindrances.fill(Some(Refusal::ChairPrintsSlips));
     }
     Ok(hindrances)
-}
-
-/// A chair's approvals lapse when she issues the slips, so she leaves them to any colleague who may
-/// give them.
-fn will_print_slips_for_colleagues(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-) -> Result<bool> {
-    if !access.roles().contains(&Role::Chair) {
-        return Ok(false);
-    }
-
-    for row in membership::page(ctx.conn, access.community(), StaffCursor::START, i64::MAX)? {
-        let colleague = row.membership;
-        if colleague.account_id != access.caller().account
-            && matches!(colleague.role, Role::Member | Role::Supervisor)
-            && !colleague.property_staff
-            && !guards::is_under_recall(ctx, access.community(), &colleague.account_id)?
-        {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }
 
 /// Returns the listed owner whom a claim names, or `None` if the roll must change first.
@@ -322,8 +330,8 @@ pub fn approve(
     let claim = &standing.claim;
     if claims::can_reopen(ctx, claim)? {
         claims::reopen(ctx, id)?;
-        if approval.change.is_none() && standing.enrolment.sent_at.is_none() {
-            // She has sent nothing to approve, so this only takes back the rejection.
+        if approval.change.is_none() && !has_photo {
+            // She has sent no photo to approve, so this only takes back the rejection.
             events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
             audit::record_in_community(ctx, access, Action::ClaimReopened, id, &[])?;
             return claims::get(ctx, access, id);

@@ -5,10 +5,11 @@ use std::collections::{BTreeSet, HashMap};
 
 use yepiao_election::channels::approval::Method;
 use yepiao_store::ids::{AccountId, ClaimId, CommunityId};
-use yepiao_store::owners::claim::{Claim, ClaimStatus};
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
+use yepiao_store::owners::identity_check::CheckEnd;
 
-use crate::owners::identity_checks::{self, Check};
+use crate::owners::identity_checks::{self, Check, CheckState};
 use crate::voting::casting::ballot_access;
 use crate::{Context, OptionExt as _, Refusal, Result};
 
@@ -70,7 +71,19 @@ impl Standing {
                 && check.row.method == Method::Photo
                 && !is_hindered_by(check, Refusal::CheckMethodBarred)
         };
-        self.list_usable().next().is_none() && self.checks.iter().any(needs_other_reviewer)
+        self.list_usable().next().is_none()
+            && (self.checks.iter().any(needs_other_reviewer) || self.has_lost_photo_approval())
+    }
+
+    /// One person can revoke an approval, even after photos have closed. So that she cannot keep the
+    /// owner from voting, a colleague may then approve the photo again.
+    fn has_lost_photo_approval(&self) -> bool {
+        let is_revoked = |check: &Check| {
+            check.row.method == Method::Photo && check.state == CheckState::Ended(CheckEnd::Revoked)
+        };
+        self.claim.state == ClaimStatus::Confirmed
+            && self.enrolment.sent_at.is_some()
+            && self.checks.first().is_some_and(is_revoked)
     }
 
     pub fn stage(&self) -> Stage {
@@ -87,12 +100,13 @@ impl Standing {
             Some(Way::NoSlip) => self.count_live_approvals() >= 2,
             _ => self.list_usable().next().is_some(),
         };
-        let has_ended = if self.checks.is_empty() {
-            // It put the owner on the roll, and was then withdrawn or rejected.
-            self.claim.state == ClaimStatus::Confirmed && sent_at.is_none()
-        } else {
-            !self.checks.iter().any(Check::is_valid)
-        };
+        let has_ended = self.claim.state == ClaimStatus::Confirmed
+            && if self.checks.is_empty() {
+                // It put the owner on the roll, and was then withdrawn or rejected.
+                sent_at.is_none()
+            } else {
+                !self.checks.iter().any(Check::is_valid) && !self.has_lost_photo_approval()
+            };
 
         if is_enrolled {
             Stage::Enrolled
@@ -112,8 +126,34 @@ pub fn load(ctx: &mut Context<'_>, claim: &Claim) -> Result<Standing> {
     standings?.pop().or_inconsistent(&claim.id, "has no standing")
 }
 
+/// Loads those of these claims that enrol a phone.
+pub(crate) fn load_by_ids(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    ids: &[&ClaimId],
+) -> Result<Vec<Standing>> {
+    let rows = enrolment::list_with_way(ctx.conn, ids)?;
+    load_with_claims(ctx, community, rows)
+}
+
+pub(super) fn load_with_claims(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    rows: Vec<Enrolment>,
+) -> Result<Vec<Standing>> {
+    let mut enrolments: HashMap<ClaimId, Enrolment> =
+        rows.into_iter().map(|row| (row.id.clone(), row)).collect();
+
+    let claims = claim::by_ids(ctx.conn, &Vec::from_iter(enrolments.keys()))?;
+    let pairs = claims.into_iter().filter_map(|claim| {
+        let enrolment = enrolments.remove(&claim.id)?;
+        Some((claim, enrolment))
+    });
+    load_all(ctx, community, pairs.collect())
+}
+
 /// Loads any number of a community's registrations with shared queries.
-pub(super) fn load_all(
+fn load_all(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     claims: Vec<(Claim, Enrolment)>,
