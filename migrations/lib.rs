@@ -112,6 +112,8 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (124, "record-editions", include_str!("0124-record-editions.sql")),
     (125, "official-totals", include_str!("0125-official-totals.sql")),
     (126, "enrolments", include_str!("0126-enrolments.sql")),
+    (127, "homes", include_str!("0127-homes.sql")),
+    (128, "canvasser-invitations", include_str!("0128-canvasser-invitations.sql")),
 ];
 
 #[cfg(test)]

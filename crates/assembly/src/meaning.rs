@@ -25,6 +25,9 @@ pub struct PollMeaning {
     /// version announced it, and meaningless before the announcement.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub posts_choices: Option<bool>,
+    /// Whether the announced package says that staff see which homes have taken part.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub shows_participation: bool,
     /// Whether staff chose phone votes after the warning that local law prescribes its own platform.
     pub is_warned_of_platform: bool,
     /// Each item's metadata, in ballot order. May be shorter than the agenda.

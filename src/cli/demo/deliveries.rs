@@ -1,7 +1,7 @@
 //! Delivers the slips before voting opens. The canvasser covers her buildings, and two members
 //! share the rest.
 
-use serde_json::json;
+use serde_json::{Value, json};
 use yepiao_election::time::DAY_MS;
 
 use super::people::{list, number};
@@ -39,16 +39,20 @@ pub(super) fn deliver(
 ) -> Result<(), CommandError> {
     let canvasser = stage.canvasser()?;
     let [first, second] = stage.reviewers()?;
-    let (doors, _) = canvasser.get(&stage.path("doors"))?;
+    let mut homes = Vec::new();
+    let mut cursor = Some(String::new());
+    while let Some(query) = cursor {
+        let (page, _) = canvasser.get(&stage.path(&format!("homes?limit=200{query}")))?;
+        homes.extend_from_slice(list(&page, "items"));
+        cursor = page.get("next").and_then(Value::as_str).map(|next| format!("&cursor={next}"));
+    }
 
     for (round, days_before) in slips.chunks(slips.len().div_ceil(DAYS).max(1)).zip([3_i64, 2, 1]) {
         stage.advance_clock_to(opening.saturating_sub(days_before.saturating_mul(DAY_MS)))?;
         let at = rfc3339(stage.now()?);
         for slip in round {
             let is_home = not_reached.iter().all(|absent| absent.number != slip.number);
-            if let Some(door) =
-                list(&doors, "doors").iter().find(|door| number(door, "number") == slip.number)
-            {
+            if let Some(door) = homes.iter().find(|door| number(door, "number") == slip.number) {
                 let (outcome, handed) = if is_home {
                     (delivery_method(slip), door.get("slip"))
                 } else {

@@ -37,6 +37,8 @@ pub enum Permission {
     /// See how many voters voted and how many have a slip, per building and stairwell. Canvassers
     /// see only their own buildings.
     SeeTurnout,
+    /// Print or export the list of homes. Each copy is logged.
+    ExportHomes,
     /// Record the delivery of slips. Canvassers may do this only in their own buildings.
     DeliverSlips,
     /// Confirm a voter's identity.
@@ -191,6 +193,7 @@ pub const fn has_permission(role: Role, permission: Permission) -> bool {
         Permission::SeeFiling => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
         Permission::Rule => !matches!(role, Role::Canvasser | Role::Auditor),
         Permission::SeePapers => !matches!(role, Role::Canvasser),
+        Permission::ExportHomes => !matches!(role, Role::Canvasser | Role::Auditor),
         Permission::SeePaperTotals => !matches!(role, Role::Member | Role::Canvasser),
         Permission::ReadAudit | Permission::SeeExactFigures => {
             matches!(role, Role::Chair | Role::Supervisor | Role::Auditor)

@@ -74,7 +74,7 @@ pub fn accepts_method(poll: &Poll, method: Method) -> bool {
     }
 }
 
-fn decides_on_company(poll: &Poll) -> bool {
+pub(crate) fn decides_on_company(poll: &Poll) -> bool {
     poll.items.iter().enumerate().any(|(position, item)| {
         let decision = poll.meaning.of_item(position).resolve(item).company_decision;
         decision.is_some_and(|decision| decision != CompanyDecision::Plan)

@@ -26,7 +26,7 @@ use crate::voting::notices::{self, PostingStatus, RequiredNotice};
 use crate::voting::place_review::find_place_concerns;
 use crate::voting::polls::{Meeting, Poll, find_effective_version, local_day, read_history};
 use crate::voting::{documents, nominations, opening, rulings};
-use crate::{Context, Result};
+use crate::{CommunityAccess, Context, Result};
 
 text_enum! {
     /// The step that a warning is about.
@@ -59,6 +59,8 @@ pub struct ReviewOptions<'i> {
     pub meeting: Option<Meeting>,
     /// The service's public address.
     pub origin: Option<&'i str>,
+    /// Who reads the review. Its count of undelivered slips depends on what she may see.
+    pub reader: Option<&'i CommunityAccess>,
 }
 
 /// Lists all warnings about continuing a poll, including required notices that are not posted.
@@ -85,7 +87,7 @@ pub fn review(
         for required in notices::list_required_notices(ctx, poll)? {
             concerns.extend(find_notice_concern(poll, &history, required, ctx.now)?);
         }
-        concerns.extend(find_delivery_concern(ctx, poll)?);
+        concerns.extend(find_delivery_concern(ctx, options.reader, poll)?);
         concerns.extend(find_officer_concern(ctx, poll)?);
     }
 
@@ -113,7 +115,11 @@ pub fn review(
 
 /// Reports voters with no recorded delivery. Before the count this is an open task. After the count
 /// it is a warning for filing.
-fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
+fn find_delivery_concern(
+    ctx: &mut Context<'_>,
+    reader: Option<&CommunityAccess>,
+    poll: &Poll,
+) -> Result<Option<Concern>> {
     // The chair opens a delayed poll manually, and should wait until the slips have been delivered.
     let awaits_chair = poll.is_start_delayed(ctx.now)
         && store::voting::slip_delivery::has_slips(ctx.conn, &poll.row.id)?;
@@ -121,7 +127,7 @@ fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Co
         return Ok(None);
     }
 
-    let count = register::count_unreached_voters(ctx, poll, None)?;
+    let count = register::count_unreached_voters(ctx, reader, poll)?;
     let concern = if poll.phase() >= Phase::Counted {
         Concern::for_step(WarnedStep::File, Finding::Unreached(count))
     } else {

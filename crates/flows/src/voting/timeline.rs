@@ -17,7 +17,8 @@ use yepiao_store::{TextEnum, TimeDelta, Timestamp};
 
 use crate::accounts::rehearsal;
 use crate::owners::rolls;
-use crate::voting::casting::estimate::{self, Estimate};
+use crate::voting::casting::estimate::Estimate;
+use crate::voting::casting::insight::Insight;
 use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::counting::{self, Progress};
 use crate::voting::paper::closing;
@@ -156,7 +157,7 @@ pub fn load_timeline(
         next.map(|next| if is_rehearsal { adjust_for_rehearsal(next, ctx.now) } else { next });
 
     let progress = if access.has_permission(Permission::SeeTurnout) {
-        load_phase_progress(ctx, poll)?
+        load_phase_progress(ctx, access, poll)?
     } else {
         None
     };
@@ -198,18 +199,26 @@ pub fn list_extension_ends(poll: &Poll) -> Vec<Timestamp> {
 /// Returns the progress of voting or counting, or `None` in any other phase.
 pub(crate) fn load_phase_progress(
     ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Option<PhaseProgress>> {
+    if poll.phase() != Phase::Open {
+        return load_counting_progress(ctx, poll);
+    }
+
+    let insight = Insight::of(ctx, access, poll)?;
+    let (turnout, estimate) = turnout::total_for(ctx, poll, insight)?;
+    let required_turnout = least_participation(turnout.entitled);
+    Ok(Some(PhaseProgress::Voting { turnout, required_turnout, estimate }))
+}
+
+/// Returns the progress of counting, or `None` in any other phase.
+pub(crate) fn load_counting_progress(
+    ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<Option<PhaseProgress>> {
     let id = &poll.row.id;
     Ok(match poll.phase() {
-        Phase::Open => {
-            let turnout = turnout::total(ctx, id)?;
-            Some(PhaseProgress::Voting {
-                turnout,
-                required_turnout: least_participation(turnout.entitled),
-                estimate: estimate::find(ctx, poll)?,
-            })
-        }
         Phase::Closed => {
             let papers = paper::count(ctx.conn, id)?;
             let count = paper::find_count(ctx.conn, id)?;

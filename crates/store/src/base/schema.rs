@@ -79,6 +79,7 @@ diesel::table! {
         ended -> Nullable<Text>,
         name -> Nullable<Text>,
         office_id -> Nullable<Text>,
+        poll_id -> Nullable<Text>,
     }
 }
 
@@ -1218,16 +1219,6 @@ diesel::table! {
         poll_id -> Text,
         number -> BigInt,
         entered_at -> BigInt,
-    }
-}
-
-diesel::table! {
-    ticked_stairs (poll_id, building, stair) {
-        poll_id -> Text,
-        building -> Text,
-        stair -> Text,
-        first_entered_at -> BigInt,
-        last_entered_at -> BigInt,
     }
 }
 

@@ -1,6 +1,10 @@
 //! Claims of ownership (业主登记).
 
 use crate::base::file::OwnerKind;
+use std::collections::BTreeSet;
+
+use yepiao_election::roll::UnitAddress;
+
 use crate::base::prelude::*;
 use crate::base::schema::{claims, filed_claims, files};
 use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
@@ -356,6 +360,31 @@ pub fn list_by_unit(
         .filter(claims::building.eq(building));
     let rows = rows.filter(claims::stair.eq(stair)).filter(claims::room.eq(room));
     Ok(rows.order(claims::id).select(Claim::as_select()).load(conn)?)
+}
+
+/// Lists the claims for these units that are undecided, or were decided after `since`. The result
+/// may include some of their neighbours.
+pub fn list_recent_in_units(
+    conn: &mut Connection,
+    community: &CommunityId,
+    units: &[UnitAddress],
+    since: Timestamp,
+) -> Result<Vec<ClaimId>> {
+    let mut found = Vec::new();
+    for units in units.chunks(BATCH_SIZE) {
+        let distinct = |part: fn(&UnitAddress) -> &str| {
+            Vec::from_iter(units.iter().map(part).collect::<BTreeSet<&str>>())
+        };
+        let rows = claims::table
+            .filter(claims::community_id.eq(community))
+            .filter(claims::building.eq_any(distinct(|unit| &unit.building)))
+            .filter(claims::stair.eq_any(distinct(|unit| &unit.stair)))
+            .filter(claims::room.eq_any(distinct(|unit| &unit.room)))
+            .filter(claims::state.ne(ClaimStatus::Withdrawn))
+            .filter(claims::decided_at.is_null().or(claims::decided_at.gt(since)));
+        found.extend(rows.select(claims::id).load::<ClaimId>(conn)?);
+    }
+    Ok(found)
 }
 
 /// Up to `limit` claims of a community with an id greater than `after`, ordered by id.

@@ -40,6 +40,18 @@ pub fn get(conn: &mut Connection, id: &ClaimId) -> Result<Enrolment> {
     Ok(enrolments::table.find(id).select(Enrolment::as_select()).first(conn)?)
 }
 
+/// Lists those of these claims that enrol a phone.
+pub fn list_with_way(conn: &mut Connection, ids: &[&ClaimId]) -> Result<Vec<Enrolment>> {
+    let mut found = Vec::new();
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows = enrolments::table
+            .filter(enrolments::id.eq_any(ids))
+            .filter(enrolments::way.is_not_null());
+        found.extend(rows.select(Enrolment::as_select()).load::<Enrolment>(conn)?);
+    }
+    Ok(found)
+}
+
 /// Lists the undecided claims, and the registrations that were decided after `since`.
 pub fn list_recent(
     conn: &mut Connection,

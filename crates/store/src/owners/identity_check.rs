@@ -95,11 +95,15 @@ pub fn list_current(
     community: &CommunityId,
     holders: &[OwnerId],
 ) -> Result<Vec<CheckRow>> {
-    let rows = identity_checks::table
-        .filter(identity_checks::community_id.eq(community))
-        .filter(identity_checks::holder.eq_any(holders))
-        .filter(identity_checks::ended.is_null());
-    Ok(rows.select(CheckRow::as_select()).load(conn)?)
+    let mut found = Vec::new();
+    for holders in holders.chunks(BATCH_SIZE) {
+        let rows = identity_checks::table
+            .filter(identity_checks::community_id.eq(community))
+            .filter(identity_checks::holder.eq_any(holders))
+            .filter(identity_checks::ended.is_null());
+        found.extend(rows.select(CheckRow::as_select()).load::<CheckRow>(conn)?);
+    }
+    Ok(found)
 }
 
 /// Lists the checks of these registrations, newest first.

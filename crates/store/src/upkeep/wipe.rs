@@ -21,9 +21,9 @@ use crate::base::schema::{
     revotes, roll_contacts, roll_imports, roll_mappings, roll_namesakes, roll_overlaps, roll_units,
     roll_words, rolls, rulings, slip_deliveries, slip_deliveries_taken_back, slip_origins,
     slip_printers, slips, sms_counts, sms_reports, stair_reminders, stored_bytes, take_downs,
-    team_members, term_polls, terms, ticked_stairs, tie_lots, time_stamps, trustee_boards,
-    trustee_messages, trustee_seats, trustee_shares, turnouts, voter_lists, voter_reminders,
-    voter_requests, webhooks,
+    team_members, term_polls, terms, tie_lots, time_stamps, trustee_boards, trustee_messages,
+    trustee_seats, trustee_shares, turnouts, voter_lists, voter_reminders, voter_requests,
+    webhooks,
 };
 use crate::base::stored_bytes::{release_community, release_door_photos};
 use crate::ids::{CommunityId, FileId, NamedListId, PollId};
@@ -52,7 +52,7 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[PollId]) -> Result<()> {
         poll_id = ids,
         [box_scans, envelope_entries, envelope_notes, mandates, memos, papers]
     );
-    delete!(conn, poll_id = ids, [box_ticks, ticked_stairs, opened_ballots]);
+    delete!(conn, poll_id = ids, [box_ticks, opened_ballots]);
     let slip_ids = slips::table.filter(slips::poll_id.eq_any(ids)).select(slips::id);
     diesel::delete(releases::table.filter(releases::slip_id.eq_any(slip_ids))).execute(conn)?;
     delete!(

@@ -9,6 +9,7 @@ pub mod cast_session;
 pub mod count;
 pub mod envelope;
 pub mod exact_facts;
+pub mod home;
 pub mod late_owner;
 pub mod log;
 pub mod lost_receipt;

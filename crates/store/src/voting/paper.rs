@@ -263,13 +263,18 @@ pub fn set_aside(conn: &mut Connection, id: &PaperId, reason: InvalidReason) -> 
     Ok(())
 }
 
-/// An issued paper's voter, and when it was issued and returned.
-pub type PaperTimes = (i64, Option<Timestamp>, Option<Timestamp>);
-
-pub fn list_times(conn: &mut Connection, poll: &PollId) -> Result<Vec<PaperTimes>> {
-    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.is_not_null());
-    let columns = (papers::number.assume_not_null(), papers::issued_at, papers::returned_at);
-    Ok(rows.select(columns).load(conn)?)
+/// Lists the papers of the voters with numbers in `from..=to` in the order of their issue, each as
+/// the voter's number and whether it was handed over.
+pub fn list_issued_in_range(
+    conn: &mut Connection,
+    poll: &PollId,
+    from: i64,
+    to: i64,
+) -> Result<Vec<(i64, bool)>> {
+    let rows =
+        papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.between(from, to));
+    let columns = (papers::number.assume_not_null(), papers::handed_at.is_not_null());
+    Ok(rows.order(papers::issued_at).select(columns).load(conn)?)
 }
 
 /// Counts the papers that were issued and have not been returned.

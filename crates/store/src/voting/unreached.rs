@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use diesel::dsl::sql;
+use diesel::expression::SqlLiteral;
 use diesel::sql_types::{BigInt, Bool};
 
 use crate::base::prelude::*;
@@ -10,6 +11,7 @@ use crate::base::schema::{
     poll_voters, slip_deliveries, slip_deliveries_taken_back as retractions, slips,
 };
 use crate::ids::PollId;
+use crate::voting::home::HAS_VOTED_SQL;
 use crate::voting::slip_delivery;
 use crate::voting::voter::{Voter, VoterSummary};
 use crate::{BATCH_SIZE, Connection, Result};
@@ -73,42 +75,38 @@ fn list_exceptions(conn: &mut Connection, poll: &PollId) -> Result<Vec<i64>> {
     Ok(Vec::from_iter(numbers))
 }
 
-/// Like [`count`], but faster if most voters get a paper ballot, since each would be an exception.
-pub fn count_by_scan(conn: &mut Connection, poll: &PollId) -> Result<i64> {
-    let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    Ok(voters.filter(sql::<Bool>(IS_UNREACHED_SQL)).count().get_result(conn)?)
+/// Narrows down which unreached voters count.
+#[derive(Clone, Copy)]
+pub struct Scope<'s> {
+    /// `None` for all buildings.
+    pub buildings: Option<&'s [String]>,
+    pub skips_participants: bool,
+    /// The voters with one of these masked names are left out.
+    pub skipped_names: &'s [&'s str],
 }
 
-pub fn count_in_buildings(
-    conn: &mut Connection,
-    poll: &PollId,
-    buildings: &[String],
-) -> Result<i64> {
-    let voters = poll_voters::table
-        .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::building.eq_any(buildings));
-    Ok(voters.filter(sql::<Bool>(IS_UNREACHED_SQL)).count().get_result(conn)?)
+impl Scope<'_> {
+    fn condition(self) -> SqlLiteral<Bool> {
+        if self.skips_participants {
+            sql(&format!("{IS_UNREACHED_SQL} AND NOT {HAS_VOTED_SQL}"))
+        } else {
+            sql(IS_UNREACHED_SQL)
+        }
+    }
 }
 
-/// Returns the next unreached voters by number, in all buildings or in the given ones.
-pub fn page(
-    conn: &mut Connection,
-    poll: &PollId,
-    buildings: Option<&[String]>,
-    after: i64,
-    limit: i64,
-) -> Result<Vec<VoterSummary>> {
+/// Like [`count`], but checks each voter in the scope.
+pub fn count_by_scan(conn: &mut Connection, poll: &PollId, scope: Scope<'_>) -> Result<i64> {
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::number.gt(after))
-        .filter(sql::<Bool>(IS_UNREACHED_SQL))
-        .order(poll_voters::number);
-
-    let Some(buildings) = buildings else {
-        return Ok(voters.limit(limit).select(VoterSummary::as_select()).load(conn)?);
-    };
-    let voters = voters.filter(poll_voters::building.eq_any(buildings));
-    Ok(voters.limit(limit).select(VoterSummary::as_select()).load(conn)?)
+        .filter(poll_voters::masked_name.ne_all(scope.skipped_names))
+        .filter(scope.condition());
+    Ok(match scope.buildings {
+        Some(names) => {
+            voters.filter(poll_voters::building.eq_any(names)).count().get_result(conn)?
+        }
+        None => voters.count().get_result(conn)?,
+    })
 }
 
 pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterSummary>> {
@@ -118,24 +116,23 @@ pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterSummary>> {
     Ok(voters.select(VoterSummary::as_select()).load(conn)?)
 }
 
-/// Lists the unreached voters with one of these room numbers, in any building.
+/// Lists the unreached voters with one of these room numbers.
 pub fn list_in_rooms(
     conn: &mut Connection,
     poll: &PollId,
+    scope: Scope<'_>,
     rooms: &[&str],
 ) -> Result<Vec<VoterSummary>> {
-    let mut found = Vec::new();
+    let mut found: Vec<VoterSummary> = Vec::new();
     for rooms in rooms.chunks(BATCH_SIZE) {
         let voters = poll_voters::table
             .filter(poll_voters::poll_id.eq(poll))
-            .filter(poll_voters::room.eq_any(rooms));
-        found.extend(
-            voters
-                .filter(sql::<Bool>(IS_UNREACHED_SQL))
-                .select(VoterSummary::as_select())
-                .load(conn)?,
-        );
+            .filter(poll_voters::room.eq_any(rooms))
+            .filter(poll_voters::masked_name.ne_all(scope.skipped_names))
+            .filter(scope.condition());
+        found.extend(voters.select(VoterSummary::as_select()).load(conn)?);
     }
+    found.retain(|voter| scope.buildings.is_none_or(|names| names.contains(&voter.building)));
     Ok(found)
 }
 

@@ -21,6 +21,10 @@ column_enum! {
         Refused,
         /// 改天再来: the canvasser is asked to come back another day.
         ComeBack,
+        /// 人在外地: the owner lives elsewhere.
+        Away,
+        /// 不想参加: the owner does not want to take part.
+        Declined,
         /// The owner wants a paper ballot.
         WantsPaper,
         /// The owner wants help with voting.

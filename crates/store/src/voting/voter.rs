@@ -190,6 +190,13 @@ pub fn list_by_stairwell(
     Ok(rows.filter(poll_voters::stair.eq(stair)).select(Voter::as_select()).load(conn)?)
 }
 
+/// Like [`list_addresses`], for the voters with several flats.
+pub fn list_shared_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    let rows = rows.filter(poll_voters::other_units.ne("[]"));
+    Ok(rows.select(VoterAddresses::as_select()).load(conn)?)
+}
+
 pub fn list_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
     Ok(poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
@@ -233,6 +240,28 @@ pub fn summaries(
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.gt(after));
     Ok(rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)?)
+}
+
+/// Like [`summaries`], for some buildings and perhaps one of their stairwells.
+pub fn summaries_in(
+    conn: &mut Connection,
+    poll: &PollId,
+    buildings: &[String],
+    stair: Option<&str>,
+    after: i64,
+    limit: i64,
+) -> Result<Vec<VoterSummary>> {
+    let rows = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::building.eq_any(buildings))
+        .filter(poll_voters::number.gt(after))
+        .order(poll_voters::number)
+        .limit(limit)
+        .select(VoterSummary::as_select());
+    Ok(match stair {
+        Some(stair) => rows.filter(poll_voters::stair.eq(stair)).load(conn)?,
+        None => rows.load(conn)?,
+    })
 }
 
 pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Voter>> {

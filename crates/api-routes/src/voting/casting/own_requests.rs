@@ -27,6 +27,9 @@ struct NewOwnRequest {
     /// `+`. Required for `sms`, `post` and `proxy`, and not allowed otherwise.
     #[schema(value_type = Option<String>, example = "13900002468")]
     phone: Option<Zeroizing<String>>,
+    /// For `post`: where to send the ballot. Staff use it once they have checked with the owner.
+    #[schema(value_type = Option<String>, max_length = 200)]
+    address: Option<Zeroizing<String>>,
 }
 
 /// A request that was recorded.
@@ -64,7 +67,7 @@ async fn create_own_request(
     body: Body<NewOwnRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let NewOwnRequest { unit, session, way, phone } =
+    let NewOwnRequest { unit, session, way, phone, address } =
         body.read().map_err(|failure| call.problem(failure))?;
     let unit = unit.map(UnitAddress::from);
     let slip = match session {
@@ -73,7 +76,8 @@ async fn create_own_request(
     };
 
     let created = call.write_anonymous_value(move |ctx| {
-        let details = RequestDetails::new(way, phone.as_deref().map(String::as_str))?;
+        let [phone, address] = [&phone, &address].map(|text| text.as_deref().map(String::as_str));
+        let details = RequestDetails::new(way, phone, address)?;
         let id = match (&unit, &slip) {
             (Some(unit), None) => requests::create_by_address(ctx, &path.poll, unit, &details)?,
             (None, Some((casting_poll, session))) => {

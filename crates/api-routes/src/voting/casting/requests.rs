@@ -3,22 +3,19 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
-    Access, Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath,
-    Public, PublicPollPath, QueryParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Public,
+    PublicPollPath, Router, StaffCall, add_routes,
 };
-use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::casting::callbacks;
-use yepiao_flows::voting::casting::requests::{self, PendingRequest, RequestKind, Way};
+use yepiao_flows::voting::casting::callbacks::{self, Callback};
+use yepiao_flows::voting::casting::requests::{self, RequestKind, Way};
 use yepiao_flows::voting::polls;
 use yepiao_store::ids::{PollId, VoterRequestId};
 use zeroize::Zeroizing;
 
-use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_list};
+use crate::voting::identity_checks::LiveMethod;
 
 /// Path parameters of a voter's request.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -47,34 +44,14 @@ struct NewVoterRequest {
     wants: RequestKind,
 }
 
-/// A pending request.
-#[derive(Serialize, ToSchema)]
-struct VoterRequest {
-    id: String,
-    /// The voter's number.
-    number: i64,
-    building: String,
-    stair: String,
-    room: String,
-    /// Masked name.
-    name: String,
-    wants: RequestKind,
-    /// Whether the request was made with the voter's slip. If not, anybody could have typed the
-    /// address, so ask the owner before replacing the slip.
-    with_slip: bool,
-    since: Rfc3339,
-    /// The time by which the owner was promised a visit or a call.
-    due: Rfc3339,
-    /// The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
-    /// include a phone number.
-    ways: Vec<Way>,
-}
-
 /// The phone numbers that were left with a request.
 #[derive(Serialize, ToSchema)]
 struct RequestCallbacks {
     /// Oldest first.
     callbacks: Vec<RequestCallback>,
+    /// The roll's numbers. Only a call to one of these can approve an address.
+    #[schema(value_type = Vec<String>)]
+    numbers_to_call: Vec<Zeroizing<String>>,
 }
 
 /// A number to call back. Anybody can leave one, so check who answers.
@@ -83,75 +60,33 @@ struct RequestCallback {
     way: Way,
     #[schema(value_type = String)]
     phone: Zeroizing<String>,
+    /// Where the caller wants the paper ballot posted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, nullable = false)]
+    address: Option<Zeroizing<String>>,
+    is_address_approved: bool,
 }
 
-impl From<PendingRequest> for VoterRequest {
-    fn from(request: PendingRequest) -> Self {
-        let PendingRequest {
-            id,
-            number,
-            unit: UnitAddress { building, stair, room },
-            name,
-            kind: wants,
-            has_slip: with_slip,
-            requested_at: since,
-            due_at,
-            ways,
-        } = request;
-        Self {
-            id: id.into(),
-            number,
-            building,
-            stair,
-            room,
-            name,
-            wants,
-            with_slip,
-            since: to_rfc3339(since),
-            due: to_rfc3339(due_at),
-            ways,
-        }
+impl From<Callback> for RequestCallback {
+    fn from(Callback { way, phone, address, is_address_approved }: Callback) -> Self {
+        Self { way, phone, address, is_address_approved }
     }
 }
 
-impl ListRow for PendingRequest {
-    const NAME: &'static str = "voter-requests";
-    const TITLE: Text = ["业主的申请", "Owners' requests"];
-    const STATES: &'static [(&'static str, Text)] =
-        &[("paper", ["纸质选票", "Paper ballot"]), ("slip", ["补领通知单", "New slip"])];
-    const ORDERS: &'static [Order<Self>] =
-        &[Order::Natural("oldest"), Order::Desc("newest", |request| request.id.to_string())];
-    const COLUMNS: &'static [Column<Self>] = &[
-        Column(["房号", "Flat"], |request| Cell::Text(request.unit.to_string())),
-        Column(["业主", "Owner"], |request| Cell::text(&request.name)),
-        Column(["要什么", "Request"], Self::state_cell),
-        Column(["怎么申请的", "Request method"], |request| {
-            Cell::Label(match (request.ways.contains(&request.kind.into()), request.has_slip) {
-                (false, _) => ["人在外地，留了电话", "Away (left a phone number)"],
-                (true, true) => ["凭通知单", "With the slip"],
-                (true, false) => ["只填了房号", "By address only"],
-            })
-        }),
-        Column(["申请时间", "Requested"], |request| Cell::Time(request.requested_at)),
-    ];
-
-    fn key(&self) -> Vec<String> {
-        vec![self.id.to_string()]
-    }
-
-    fn state(&self) -> &str {
-        self.kind.as_str()
-    }
-
-    fn matches(&self, search: &Search) -> bool {
-        search.is_unit(&self.unit) || search.is_name(&self.name)
-    }
+/// An address that the owner has confirmed.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct AddressApproval {
+    /// The address, exactly as the request has it.
+    #[schema(value_type = String, max_length = 200)]
+    address: Zeroizing<String>,
+    method: LiveMethod,
 }
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         request_by_address: Public,
-        list_requests: Access::poll(Permission::DeliverSlips).read_only(),
+        approve_address: Access::poll(Permission::DeliverSlips),
         show_callbacks: Access::poll(Permission::DeliverSlips),
         finish_request: Access::poll(Permission::DeliverSlips),
     });
@@ -185,34 +120,29 @@ async fn request_by_address(
     Ok(reply::send(reply::no_content()))
 }
 
-/// List the pending requests for paper ballots and new slips.
+/// Approve the address to which a paper ballot is posted.
 ///
-/// This list is for the staff who deliver slips. Canvassers see only the requests from their
-/// assigned buildings.
+/// Anybody can leave an address for any flat. First ask the owner in person, by video, or by calling
+/// a number that came with the roll. Her ballot then prints with this address.
 #[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests",
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/approve-address",
     tag = "voting",
-    params(PollPath, ListQuery<PendingRequest>),
-    responses((
-        status = 200,
-        description = "A page, oldest first",
-        body = inline(ListPage<VoterRequest>)
-    ))
+    params(CommunityPath, VoterRequestPath),
+    request_body = AddressApproval,
+    responses((status = 204, description = "Approved"))
 )]
-fn list_requests(
+fn approve_address(
     call: StaffCall,
-    path: PathParams<PollPath>,
-    query: QueryParams<ListQuery<PendingRequest>>,
+    path: PathParams<VoterRequestPath>,
+    body: Body<AddressApproval>,
 ) -> PendingAnswer {
-    send_list(call, query.into_inner(), VoterRequest::from, move |ctx, access, list| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-        list.read(ctx, access, |ctx, access, [after], limit| {
-            let remaining = requests::list(ctx, access, &poll)?
-                .into_iter()
-                .filter(|request| request.id.as_str() > after.as_str());
-            Ok(remaining.take(usize::try_from(limit).unwrap_or_default()).collect())
-        })
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let AddressApproval { address, method } = body.read()?;
+        callbacks::approve_address(ctx, access, &poll, &path.request, &address, method.into())?;
+        Ok(reply::no_content())
     })
 }
 
@@ -230,12 +160,12 @@ fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Pendin
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
 
-        let callbacks =
-            callbacks::load_and_log_access(ctx, access, &poll, &path.request)?.into_iter();
-        let callbacks = callbacks
-            .map(|callback| RequestCallback { way: callback.way, phone: callback.phone })
-            .collect();
-        reply::json(200, &RequestCallbacks { callbacks })
+        let contacts = callbacks::load_and_log_access(ctx, access, &poll, &path.request)?;
+        let view = RequestCallbacks {
+            callbacks: contacts.callbacks.into_iter().map(RequestCallback::from).collect(),
+            numbers_to_call: contacts.numbers_to_call,
+        };
+        reply::json(200, &view)
     })
 }
 

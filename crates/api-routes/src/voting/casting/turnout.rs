@@ -72,7 +72,7 @@ struct StairTurnout {
     building: String,
     stair: String,
     turnout: TurnoutView,
-    /// The number of voters whose valid slip was delivered (已送达).
+    /// The number of voters whose valid slip or paper ballot was delivered (已送达).
     handed_over: u64,
     /// The names of the canvassers assigned to this building.
     canvassers: Vec<String>,
@@ -80,10 +80,12 @@ struct StairTurnout {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     estimated: Option<PeopleAndArea>,
-    /// Present and true if its ticks have yet to be entered, so that `estimated` may be too low.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
-    awaits_ticks: bool,
+}
+
+impl StairTurnout {
+    fn with_boxes(&self) -> &PeopleAndArea {
+        self.estimated.as_ref().unwrap_or(&self.turnout.took_part)
+    }
 }
 
 fn count_to_cell(count: u64) -> Cell {
@@ -104,7 +106,13 @@ impl ListRow for StairTurnout {
         Column(["已投面积", "Area that has voted"], |row| {
             Cell::Area(row.turnout.took_part.area)
         }),
-        Column(["通知单已送达", "Slips delivered"], |row| count_to_cell(row.handed_over)),
+        Column(["已投和已投箱人数", "Voted or seen at a box"], |row| {
+            count_to_cell(row.with_boxes().people)
+        }),
+        Column(["已投和已投箱面积", "Area including the boxes"], |row| {
+            Cell::Area(row.with_boxes().area)
+        }),
+        Column(["已送达", "Delivered"], |row| count_to_cell(row.handed_over)),
     ];
 
     fn key(&self) -> Vec<String> {
@@ -146,11 +154,6 @@ struct TurnoutDays {
     /// total turnout.
     days: Vec<TurnoutDay>,
     entitled: PeopleAndArea,
-    /// The last day on which a stairwell's ticks were entered for the first time. Until then,
-    /// `estimated` was catching up, so only later days show the pace of voting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = Date)]
-    caught_up_on: Option<String>,
 }
 
 /// Get a poll's turnout by number of people and by area.
@@ -206,8 +209,6 @@ async fn count_by_stair(call: StaffCall, path: PathParams<PollPath>) -> Answer {
         let canvassers_by_building = staff::canvassers_by_building(ctx, access)?;
 
         let stairs = stairs.into_iter().map(|(stairwell, counts)| {
-            let awaits_ticks =
-                estimate.as_ref().is_some_and(|one| one.awaited.contains(&stairwell));
             let (building, stair) = stairwell;
             StairTurnout {
                 canvassers: canvassers_by_building.get(&building).cloned().unwrap_or_default(),
@@ -216,7 +217,6 @@ async fn count_by_stair(call: StaffCall, path: PathParams<PollPath>) -> Answer {
                 turnout: counts.turnout.into(),
                 handed_over: counts.delivered_count,
                 estimated: counts.estimated.map(PeopleAndArea::from),
-                awaits_ticks,
             }
         });
         let stairs = stairs.collect();
@@ -251,11 +251,7 @@ fn count_by_day(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
             took_part: one.took_part.into(),
             estimated: one.estimated.map(PeopleAndArea::from),
         });
-        let view = TurnoutDays {
-            days: days.collect(),
-            entitled: daily.entitled.into(),
-            caught_up_on: daily.caught_up_on.map(|day| day.to_string()),
-        };
+        let view = TurnoutDays { days: days.collect(), entitled: daily.entitled.into() };
         reply::json(200, &view)
     })
 }

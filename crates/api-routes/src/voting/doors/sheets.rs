@@ -3,16 +3,20 @@
 use serde::Deserialize;
 use yepiao_api::http::reply;
 use yepiao_api::render::print;
+use yepiao_api::render::print::doors::HomeList;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::{
-    Access, Answer, PathParams, PendingAnswer, PollPath, QueryParams, Router, StaffCall, add_routes,
+    Access, Answer, PathParams, PollPath, QueryParams, Router, StaffCall, add_routes,
 };
 use yepiao_flows::Permission;
-use yepiao_flows::voting::casting::estimate;
+use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::voting::doors::flats::FurtherFlats;
-use yepiao_flows::voting::doors::{self, register};
+use yepiao_flows::voting::doors::homes::{self, HomeReader, HomeState};
+use yepiao_flows::voting::doors::register;
 use yepiao_flows::voting::opening::deliveries::Filter;
 use yepiao_flows::voting::polls;
+
+use crate::voting::doors::homes::HomesQuery;
 
 /// Filters households by building and stairwell.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
@@ -26,45 +30,73 @@ struct StairQuery {
 
 impl StairQuery {
     fn filter(&self) -> Filter<'_> {
-        Filter { building: self.building.as_deref(), stair: self.stair.as_deref(), waiting: false }
+        Filter { building: self.building.as_deref(), stair: self.stair.as_deref() }
+    }
+}
+
+/// Filters homes by state.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct StateQuery {
+    #[param(inline)]
+    state: Option<HomeState>,
+    /// Whether to leave out the homes that have taken part or were seen at a box.
+    open: Option<bool>,
+}
+
+impl StateQuery {
+    fn selects(&self, state: HomeState) -> bool {
+        self.state.is_none_or(|wanted| wanted == state)
+            && !(self.open == Some(true) && state.is_done())
     }
 }
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
-        print_lists: Access::poll(Permission::SeeTurnout),
+        print_lists: Access::poll(Permission::ExportHomes),
         print_register: Access::poll(Permission::LookAtOwners),
     });
 }
 
-/// Get printable lists of households by stairwell (上门名单).
+/// Get the list of homes for printing (上门名单).
 ///
-/// They leave out the voters that the list of households gives as `returned`. Canvassers get only
-/// their assigned buildings.
+/// It bears the caller's name, and is recorded in the audit log. Canvassers cannot print it.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/doors/lists",
     tag = "slips",
-    params(PollPath, StairQuery),
+    params(PollPath, HomesQuery, StateQuery),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
-fn print_lists(
+async fn print_lists(
     call: StaffCall,
     path: PathParams<PollPath>,
-    query: QueryParams<StairQuery>,
-) -> PendingAnswer {
+    query: QueryParams<HomesQuery>,
+    state: QueryParams<StateQuery>,
+) -> Answer {
     let service = call.shared_service();
-    call.query(move |ctx, access| {
+    let poll_id = path.poll.clone();
+    let rendering = call.query_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let households = doors::list(ctx, access, &poll, query.filter())?;
-        let further = FurtherFlats::load(ctx, &path.poll)?;
-        let returned = estimate::find_returned(ctx, &poll)?.unwrap_or_default();
+        let printed_by = homes::name_exporter(ctx, access)?;
+        let reader = HomeReader::new(ctx, access, &poll)?;
+        let mut homes = reader.page(ctx, query.selection(), 0, i64::MAX)?;
+        homes.retain(|home| state.selects(home.state()));
 
+        let further = FurtherFlats::load(ctx, &path.poll)?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
-        let lists =
-            print::doors::render_visit_lists(&frame, &poll, &households, &further, &returned);
-        Ok(reply::page(&lists.to_html()))
+        let list =
+            HomeList { homes: &homes, further: &further, printed_by: &printed_by, at: ctx.now };
+        Ok((print::doors::render_visit_lists(&frame, &poll, &list).to_html(), homes.len()))
+    });
+    let (html, count) = rendering.await?;
+
+    call.write_value(move |ctx, access| {
+        let details = [("rows", count.into())];
+        Ok(audit::record_in_community(ctx, access, Action::HomesPrinted, &poll_id, &details)?)
     })
+    .await?;
+    Ok(reply::send(reply::page(&html)))
 }
 
 /// Get the printable register of deliveries (送达登记表).

@@ -2,20 +2,26 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
+use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{Rfc3339, to_rfc3339};
-use yepiao_flows::owners::rolls::unknown;
 use yepiao_flows::voting::casting::request_states::RequestState;
-use yepiao_flows::voting::casting::requests::RequestKind;
+use yepiao_flows::voting::casting::requests::{RequestKind, Way};
 use yepiao_flows::voting::doors;
 use yepiao_flows::voting::doors::flats::Flat;
+use yepiao_flows::voting::doors::homes::{Home, HomeState, Mark, NextAction, Registration};
 use yepiao_flows::voting::doors::visits::Outcome;
 use yepiao_flows::voting::opening::deliveries::State as SlipState;
+use yepiao_store::TextEnum as _;
+use yepiao_store::owners::claim::RejectionReason;
 
-/// A voter's household, with its slip and visits.
+/// A developer can own hundreds of flats.
+const MAX_OTHER_FLATS: usize = 5;
+
+/// A voter's home, with its state, slip and visits.
 #[derive(Serialize, ToSchema)]
-#[schema(as = Door)]
-pub(super) struct HouseholdView {
+#[schema(as = VoterHome)]
+pub(super) struct HomeView {
     /// The voter's number on the roll.
     number: i64,
     building: String,
@@ -29,8 +35,32 @@ pub(super) struct HouseholdView {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     is_owner_unknown: bool,
+    /// Up to five of the voter's other flats, which share this ballot.
+    other_flats: Vec<Address>,
+    state: HomeState,
+    /// Missing if there is nothing to do.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    action: Option<NextAction>,
+    marks: Vec<Mark>,
+    /// `wants_paper` or `wants_help`, if the home asked for it at a visit and has not got it yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    wish: Option<Outcome>,
+    /// Whether its tick cannot be removed, because voting has ended since it was entered.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    is_tick_locked: bool,
+    /// Missing once the home has taken part.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    registration: Option<HomeRegistration>,
     /// The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
-    state: SlipState,
+    delivery: SlipState,
+    /// When the valid slip was handed over.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    delivered_at: Option<Rfc3339>,
     /// The id of the voter's printed slip that is currently valid.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -51,13 +81,54 @@ pub(super) struct HouseholdView {
     requests: Vec<DoorRequest>,
 }
 
+/// The registration that says most about a home.
+#[derive(Serialize, ToSchema)]
+struct HomeRegistration {
+    /// The claim's reference number. Missing for a check that was made without a registration.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    number: Option<String>,
+    /// When it was decided or, until then, sent.
+    since: Rfc3339,
+    /// Whether the owner cannot get her slip, and so needs two live approvals.
+    no_slip: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    rejection: Option<RejectionReason>,
+    /// Why its approval does not open this poll's ballot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    hindrance: Option<BilingualText>,
+}
+
+impl From<Registration> for HomeRegistration {
+    fn from(registration: Registration) -> Self {
+        Self {
+            number: registration.number,
+            since: to_rfc3339(registration.since),
+            no_slip: registration.has_no_slip,
+            rejection: registration.rejection,
+            hindrance: registration.hindrance.map(|refusal| refusal.describe().text.into()),
+        }
+    }
+}
+
 /// A request for a new slip or a paper ballot.
 #[derive(Serialize, ToSchema)]
 struct DoorRequest {
+    id: String,
     wants: RequestKind,
     state: RequestState,
+    /// The kinds of help that were asked for. `sms`, `post` and `proxy` come with a phone number.
+    ways: Vec<Way>,
+    /// Whether the request was made with the voter's slip. If not, anybody could have typed the
+    /// address, so ask the owner before replacing the slip.
+    with_slip: bool,
     /// Whether the owner is away and expects a call instead of a visit.
     away: bool,
+    /// Whether staff have approved an address to post the ballot to.
+    has_address: bool,
+    since: Rfc3339,
     /// The time by which the owner was promised a visit or a call.
     due: Rfc3339,
 }
@@ -65,9 +136,14 @@ struct DoorRequest {
 impl From<doors::DoorRequest> for DoorRequest {
     fn from(request: doors::DoorRequest) -> Self {
         Self {
+            id: request.id.into(),
             wants: request.kind,
             state: request.state,
+            ways: request.ways,
+            with_slip: request.has_slip,
             away: request.is_remote,
+            has_address: request.has_approved_address,
+            since: to_rfc3339(request.requested_at),
             due: to_rfc3339(request.due_at),
         }
     }
@@ -117,25 +193,36 @@ impl From<doors::Visit> for Visit {
     }
 }
 
-impl From<doors::Household> for HouseholdView {
-    fn from(household: doors::Household) -> Self {
-        let doors::Household { summary, state, slip, serial, deliverer, visits, requests, .. } =
-            household;
+impl From<Home> for HomeView {
+    fn from(home: Home) -> Self {
+        let (state, action, wish) = (home.state(), home.action(), home.wish());
+        let marks = Mark::ALL.iter().copied().filter(|mark| home.has_mark(*mark)).collect();
+        let is_owner_unknown = home.is_owner_unknown();
+        let other_flats = home.other_flats.into_iter().take(MAX_OTHER_FLATS);
+        let household = home.household;
+        let summary = household.summary;
 
         Self {
+            delivered_at: summary.delivery().map(|record| to_rfc3339(record.row.handed_at)),
             number: summary.number,
             building: summary.unit.building,
             stair: summary.unit.stair,
             room: summary.unit.room,
-            is_owner_unknown: [unknown::LABEL, unknown::DECEASED_LABEL]
-                .contains(&summary.name.as_str()),
             name: summary.name,
+            is_owner_unknown,
+            other_flats: other_flats.map(Address::from).collect(),
             state,
-            slip: slip.map(String::from),
-            serial,
-            deliverer,
-            visits: visits.into_iter().map(Visit::from).collect(),
-            requests: requests.into_iter().map(DoorRequest::from).collect(),
+            action,
+            marks,
+            wish,
+            is_tick_locked: home.is_tick_locked,
+            registration: home.registration.map(HomeRegistration::from),
+            delivery: household.state,
+            slip: household.slip.map(String::from),
+            serial: household.serial,
+            deliverer: household.deliverer,
+            visits: household.visits.into_iter().map(Visit::from).collect(),
+            requests: household.requests.into_iter().map(DoorRequest::from).collect(),
         }
     }
 }

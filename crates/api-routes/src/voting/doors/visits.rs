@@ -13,6 +13,7 @@ use yepiao_api::{
     add_routes,
 };
 use yepiao_flows::base::files;
+use yepiao_flows::voting::doors::homes::HomeReader;
 use yepiao_flows::voting::doors::photos;
 use yepiao_flows::voting::doors::visits::{self, Recipient, VisitReport};
 use yepiao_flows::voting::polls;
@@ -20,7 +21,7 @@ use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_store::ids::{PollId, SlipId, VisitId};
 use yepiao_store::voting::visit::Outcome;
 
-use crate::voting::doors::views::HouseholdView;
+use crate::voting::doors::views::HomeView;
 
 /// A visit to be recorded.
 #[derive(Deserialize, ToSchema)]
@@ -124,7 +125,7 @@ pub(super) fn routes(router: &mut Router) {
     tag = "slips",
     params(PollPath),
     request_body = NewVisit,
-    responses((status = 200, description = "The updated household", body = HouseholdView))
+    responses((status = 200, description = "The updated home", body = HomeView))
 )]
 async fn record_visit(
     call: StaffCall,
@@ -147,10 +148,9 @@ async fn record_visit(
 
     call.write(raw, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        reply::json(
-            200,
-            &HouseholdView::from(visits::record(ctx, access, &poll, &report, photo.as_ref())?),
-        )
+        let household = visits::record(ctx, access, &poll, &report, photo.as_ref())?;
+        let home = HomeReader::new(ctx, access, &poll)?.describe(ctx, household)?;
+        reply::json(200, &HomeView::from(home))
     })
     .await
 }
@@ -165,12 +165,14 @@ async fn record_visit(
     path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back",
     tag = "slips",
     params(CommunityPath, VisitPath),
-    responses((status = 200, description = "The updated household", body = HouseholdView))
+    responses((status = 200, description = "The updated home", body = HomeView))
 )]
 fn withdraw_visit(call: StaffCall, path: PathParams<VisitPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        reply::json(200, &HouseholdView::from(visits::withdraw(ctx, access, &poll, &path.visit)?))
+        let household = visits::withdraw(ctx, access, &poll, &path.visit)?;
+        let home = HomeReader::new(ctx, access, &poll)?.describe(ctx, household)?;
+        reply::json(200, &HomeView::from(home))
     })
 }
 

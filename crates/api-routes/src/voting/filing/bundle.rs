@@ -69,12 +69,8 @@ async fn download_bundle(call: StaffCall, path: PathParams<PollPath>) -> Answer 
         let edition = counting::public_edition(ctx, &poll)?;
 
         audit::record_in_community(ctx, access, Action::FilingExported, &path.poll, &[])?;
-        let deliveries = register::read(
-            ctx,
-            access,
-            &poll,
-            Filter { building: None, stair: None, waiting: false },
-        )?;
+        let deliveries =
+            register::read(ctx, access, &poll, Filter { building: None, stair: None })?;
         Ok((access.clone(), poll, edition, deliveries))
     });
     let (access, poll, edition, deliveries) = pending.await?;

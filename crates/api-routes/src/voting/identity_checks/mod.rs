@@ -5,6 +5,8 @@ mod oversight;
 mod requests;
 mod witness;
 
+pub(crate) use witness::LiveMethod;
+
 use yepiao_api::Router;
 
 pub(crate) fn routes(router: &mut Router) {

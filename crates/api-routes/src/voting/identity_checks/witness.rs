@@ -35,7 +35,7 @@ struct CheckSerial {
 
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
-enum LiveMethod {
+pub(crate) enum LiveMethod {
     InPerson,
     Video,
     Call,
@@ -56,6 +56,16 @@ struct OwnerToCheck {
     owner_note: Option<BilingualText>,
 }
 
+impl From<LiveMethod> for Method {
+    fn from(method: LiveMethod) -> Self {
+        match method {
+            LiveMethod::InPerson => Self::InPerson,
+            LiveMethod::Video => Self::Video,
+            LiveMethod::Call => Self::Call,
+        }
+    }
+}
+
 /// Applies the rules of a running poll that accepts checks, if there is one.
 fn run_step(
     call: StaffCall,
@@ -64,11 +74,7 @@ fn run_step(
 ) -> PendingAnswer {
     call.write_or_refuse(body.raw_bytes(), move |ctx, access| {
         let CheckSerial { serial, method } = body.read()?;
-        let step = to_step(match method {
-            None | Some(LiveMethod::InPerson) => Method::InPerson,
-            Some(LiveMethod::Video) => Method::Video,
-            Some(LiveMethod::Call) => Method::Call,
-        });
+        let step = to_step(method.map_or(Method::InPerson, Method::from));
 
         let poll = check_offer::find_governing_poll(ctx, access)?;
         let mut poll_access = None;

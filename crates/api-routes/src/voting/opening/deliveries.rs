@@ -3,28 +3,20 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::rolls::Address;
-use yepiao_api::views::voters::SlipListItem;
 use yepiao_api::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router,
-    StaffCall, add_routes, parse_cursor_key,
+    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
+    add_routes,
 };
-use yepiao_assembly::search::Search;
-use yepiao_election::language::Text;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::doors::{register, visits};
+use yepiao_flows::voting::doors::visits;
 use yepiao_flows::voting::opening::deliveries::{
-    self, CorrectionReason, DeliveryMethod, DeliveryReport, SlipSummary,
+    self, CorrectionReason, DeliveryMethod, DeliveryReport,
 };
 use yepiao_flows::voting::opening::to_address;
 use yepiao_flows::voting::polls;
 use yepiao_store::ids::{AccountId, DeliveryId, PollId};
-
-use crate::list::{
-    Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list,
-};
 
 /// A delivery to be recorded.
 #[derive(Deserialize, ToSchema)]
@@ -104,78 +96,11 @@ struct DeliveriesByStair {
     stairs: Vec<StairSlipCounts>,
 }
 
-/// Query parameters that filter the list of slips.
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
-struct DeliveriesQuery {
-    /// Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`.
-    building: Option<String>,
-    /// Filters by stairwell (单元).
-    stair: Option<String>,
-    /// Whether to list only the slips that still have to be delivered.
-    waiting: Option<bool>,
-}
-
-const METHOD_LABELS: &[(&str, Text)] = &[
-    ("in_person", ["交给本人", "To the owner"]),
-    ("household", ["交给同住的成年家人", "To the household"]),
-    ("letterbox", ["放进信箱或者门缝", "Into the letterbox"]),
-    ("post", ["邮寄", "By post"]),
-];
-
-impl ListRow for SlipSummary {
-    const NAME: &'static str = "deliveries";
-    const TITLE: Text = ["通知单送达", "Delivery of slips"];
-    const STATES: &'static [(&'static str, Text)] = &[
-        ("waiting", ["还没有送", "To deliver"]),
-        ("handed_over", ["已送达", "Delivered"]),
-        ("sent", ["已发短信", "Sent by SMS"]),
-        ("served", ["已送纸质选票或公告送达", "Paper ballot or public notice"]),
-        ("not_sent", ["短信没有送到", "SMS failed"]),
-        ("void", ["已作废，没有补发", "Void, not replaced"]),
-    ];
-    const OPEN: &'static [&'static str] = &["waiting", "not_sent", "void"];
-    const ORDERS: &'static [Order<Self>] = &[
-        Order::Natural("voter"),
-        Order::Desc("newest", |slip| {
-            pad_for_sorting(slip.delivery().map_or(0, |record| record.row.handed_at.as_millis()))
-        }),
-    ];
-    const COLUMNS: &'static [Column<Self>] = &[
-        Column(["业主序号", "Voter"], |slip| Cell::Number(slip.number)),
-        Column(["房号", "Flat"], |slip| Cell::Text(slip.unit.to_string())),
-        Column(["业主", "Owner"], |slip| Cell::text(&slip.name)),
-        Column(["情况", "Status"], Self::state_cell),
-        Column(["送达方式", "Delivery method"], |slip| {
-            Cell::from_option(slip.delivery(), |record| {
-                label_cell(METHOD_LABELS, record.row.how.as_str())
-            })
-        }),
-        Column(["送达时间", "When"], |slip| {
-            Cell::from_option(slip.delivery(), |record| Cell::Time(record.row.handed_at))
-        }),
-    ];
-    const FILTERS: &'static [&'static str] = &["building", "stair", "waiting"];
-
-    fn key(&self) -> Vec<String> {
-        vec![pad_for_sorting(self.number)]
-    }
-
-    fn state(&self) -> &str {
-        if self.is_served_otherwise { "served" } else { self.state.into() }
-    }
-
-    fn matches(&self, search: &Search) -> bool {
-        search.is_unit(&self.unit) || search.is_name(&self.name)
-    }
-}
-
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         record_delivery: Access::poll(Permission::DeliverSlips),
         withdraw_delivery: Access::poll(Permission::DeliverSlips),
         count_deliveries: Access::poll(Permission::SeeTurnout).read_only(),
-        list_deliveries: Access::poll(Permission::SeeTurnout),
     });
 }
 
@@ -291,46 +216,5 @@ fn count_deliveries(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswe
             },
         );
         reply::json(200, &DeliveriesByStair { stairs: stairs.collect() })
-    })
-}
-
-/// List each voter's slip with its delivery records.
-///
-/// The list shows which slips are still to be delivered, and serves as proof of delivery for the
-/// others. Canvassers get only their assigned buildings. The `open` filter excludes households that
-/// were `served` with a paper ballot or a public notice instead.
-#[utoipa::path(
-    get,
-    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list",
-    tag = "slips",
-    operation_id = "list",
-    params(PollPath, DeliveriesQuery, ListQuery<SlipSummary>),
-    responses((
-        status = 200,
-        description = "A page, in the order of the roll",
-        body = inline(ListPage<SlipListItem>)
-    ))
-)]
-fn list_deliveries(
-    call: StaffCall,
-    path: PathParams<PollPath>,
-    params: QueryParams<DeliveriesQuery>,
-    query: QueryParams<ListQuery<SlipSummary>>,
-) -> PendingAnswer {
-    send_list(call, query.into_inner(), SlipListItem::from, move |ctx, access, list| {
-        let poll = polls::load(ctx, access, &path.poll)?;
-
-        let filter = deliveries::Filter {
-            building: params.building.as_deref(),
-            stair: params.stair.as_deref(),
-            waiting: params.waiting.unwrap_or_default(),
-        };
-        let total = deliveries::find_total(ctx, access, &poll, filter)?;
-        list.read_with_total(ctx, access, total, |ctx, access, [after], rows| {
-            let after: i64 = parse_cursor_key(&after, 0)?;
-            let mut slips = deliveries::list(ctx, access, &poll, filter, after, rows)?;
-            register::mark_served(ctx, &poll, &mut slips)?;
-            Ok(slips)
-        })
     })
 }

@@ -137,7 +137,7 @@ fn preview_step(
         let findings = review::review(
             ctx,
             &poll,
-            ReviewOptions { meeting, origin: Some(service.web_origin()) },
+            ReviewOptions { meeting, origin: Some(service.web_origin()), reader: Some(access) },
         )?;
 
         let kind = match step {

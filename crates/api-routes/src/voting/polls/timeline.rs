@@ -328,7 +328,11 @@ fn show_next_steps(
             closes: to_rfc3339(Timestamp::from_millis(period.closes)),
         });
 
-        let options = ReviewOptions { meeting: None, origin: Some(service.web_origin()) };
+        let options = ReviewOptions {
+            meeting: None,
+            origin: Some(service.web_origin()),
+            reader: Some(access),
+        };
         let findings = if access.has_permission(Permission::SeeFiling) {
             review::review(ctx, &poll, options)?
         } else {

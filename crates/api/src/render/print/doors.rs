@@ -6,15 +6,18 @@ use std::collections::HashSet;
 
 use maud::{Html, html};
 use yepiao_assembly::ballot_kind::BallotKind;
+use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::table::label_unit;
+use yepiao_election::language::Language;
 use yepiao_election::package::Part;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Calendar;
 use yepiao_election::weight::SquareMetres;
+use yepiao_flows::voting::doors::Visit;
 use yepiao_flows::voting::doors::flats::{self, Flat, FurtherFlats};
+use yepiao_flows::voting::doors::homes::{Home, Mark};
 use yepiao_flows::voting::doors::register::RegisterRow;
 use yepiao_flows::voting::doors::visits::Outcome;
-use yepiao_flows::voting::doors::{Household, Visit};
 use yepiao_flows::voting::opening::deliveries::{DeliveryMethod, State};
 use yepiao_flows::voting::polls::Poll;
 use yepiao_store::Timestamp;
@@ -50,6 +53,8 @@ const fn outcome_label(outcome: Outcome) -> &'static str {
         Outcome::NobodyHome => "家中无人",
         Outcome::Refused => "拒收",
         Outcome::ComeBack => "约好再来",
+        Outcome::Away => "人在外地",
+        Outcome::Declined => "不想参加",
         Outcome::WantsPaper => "要纸质选票",
         Outcome::WantsHelp => "要人帮忙",
         Outcome::WantsReminder => "要短信提醒",
@@ -127,7 +132,8 @@ fn delivery_method_label(row: &RegisterRow) -> &'static str {
 fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Html {
     let visits = &row.household.visits;
     let is_notable = |visit: &&Visit| {
-        visit.has_conflict || matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused)
+        visit.has_conflict
+            || matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused | Outcome::Away)
     };
     let describe_visit = |visit: &Visit| {
         let at = format_time(calendar, visit.row.visited_at);
@@ -268,103 +274,108 @@ pub(super) fn describe_further_flat(flat: &Flat) -> String {
 
 fn render_list_row(
     calendar: &Calendar,
-    household: &Household,
+    home: &Home,
     further: &FurtherFlats,
     has_slips: bool,
 ) -> Html {
+    let household = &home.household;
+    let last_visit =
+        household.visits.last().filter(|visit| visit.row.slip_id.is_none() && !visit.got_paper);
+
     html! {
         td { (household.summary.unit.room) }
         td {
             (household.summary.name) (render_other_flats(further.of_voter(household.summary.number)))
         }
         td {
-            (state_label(household.state))
-            @if let Some(last) = household.visits.last().filter(
-                |visit| visit.row.slip_id.is_none() && !visit.got_paper
-            ) {
-                "，" (outcome_label(last.outcome)) br; (format_time(
+            (Language::Chinese.select(home.state().label()))
+            @if home.has_mark(Mark::Away) { "，在外地" }
+            @if let Some(last) = last_visit {
+                br; (outcome_label(last.outcome)) " " (format_time(
                     calendar,
                     last.row.come_back_at.unwrap_or(last.row.visited_at)
                 ))
             }
         }
-        td { @if has_slips { "□本人 □家人 □信箱 " } "□无人" br; "□拒收 □要纸质选票 □要帮忙" }
-        td {}
+        td { @if let Some(action) = home.action() { (Language::Chinese.select(action.label())) } }
+        td {
+            @if !home.state().is_done() {
+                @if has_slips { "□本人 □家人 □信箱 " } "□无人" br; "□拒收 □要纸质选票 □在外地"
+            }
+        }
         td {}
     }
 }
 
-/// Renders the lists that canvassers fill in by hand, with a page for each stairwell. Once some
-/// voters have `returned` their ballot, only the others are listed, with a page for each building.
-pub fn render_visit_lists(
-    frame: &Frame,
-    poll: &Poll,
-    households: &[Household],
-    further: &FurtherFlats,
-    returned: &HashSet<i64>,
-) -> Document {
+/// The homes to print, in the order of the roll.
+pub struct HomeList<'l> {
+    pub homes: &'l [Home],
+    pub further: &'l FurtherFlats,
+    pub printed_by: &'l str,
+    pub at: Timestamp,
+}
+
+/// Renders the lists that canvassers fill in by hand. Each stairwell gets a page for the first round.
+/// Once voting has begun, few homes may be left, so each building gets one.
+pub fn render_visit_lists(frame: &Frame, poll: &Poll, list: &HomeList<'_>) -> Document {
     // Paper ballots are signed for on the tellers' lists.
     let has_slips = !poll.is_paper_only();
-    let last_heading = if has_slips { "签收人、关系" } else { "备注" };
-    let headings = ["房号", "业主", "现在的情况", "这次上门", "日期", last_heading];
-    let is_reminder = !returned.is_empty();
+    let last_heading = if has_slips { "日期、签收人" } else { "日期、备注" };
+    let headings = ["房号", "业主", "现在的情况", "下一步", "这次上门", last_heading];
+    let is_reminder = poll.phase() >= Phase::Open;
+    let listed: HashSet<i64> =
+        list.homes.iter().map(|home| home.household.summary.number).collect();
 
-    let render_stairwell = |households: &[&Household]| {
-        let Some(first) = households.first() else { return Html::default() };
-        let unit = &first.summary.unit;
-        let rows = households
+    let render_stairwell = |homes: &[Home]| {
+        let Some(first) = homes.first() else { return Html::default() };
+        let unit = &first.household.summary.unit;
+        let rows = homes
             .iter()
-            .map(|door| render_list_row(&frame.calendar, door, further, has_slips));
-        let further_flats = further.beside(unit).iter();
-        let further_rows =
-            further_flats.filter(|flat| !returned.contains(&flat.number)).map(|flat| {
-                html! {
-                    td { (flat.unit.room) }
-                    td { (flat.name) }
-                    td.further colspan="4" { (describe_further_flat(flat)) }
-                }
-            });
+            .map(|home| render_list_row(&frame.calendar, home, list.further, has_slips));
+        let further_flats = list.further.beside(unit).iter();
+        let further_rows = further_flats.filter(|flat| listed.contains(&flat.number)).map(|flat| {
+            html! {
+                td { (flat.unit.room) }
+                td { (flat.name) }
+                td.further colspan="4" { (describe_further_flat(flat)) }
+            }
+        });
 
         html! {
             p {
-                b { (label_stairwell(unit)) } "　共 " (households.len()) " 户"
+                b { (label_stairwell(unit)) } "　共 " (homes.len()) " 户"
                 @if !is_reminder { "　送达人：＿＿＿＿＿＿" }
             }
             (render_table(&headings, rows.chain(further_rows)))
         }
     };
 
-    let is_same_stairwell = |one: &&Household, next: &&Household| {
-        label_stairwell(&one.summary.unit) == label_stairwell(&next.summary.unit)
+    let is_same_building = |one: &Home, next: &Home| {
+        one.household.summary.unit.building == next.household.summary.unit.building
     };
-    let is_same_sheet = |one: &&Household, next: &&Household| {
-        one.summary.unit.building == next.summary.unit.building
-            && (is_reminder || is_same_stairwell(one, next))
+    let is_same_stairwell = |one: &Home, next: &Home| {
+        is_same_building(one, next)
+            && one.household.summary.unit.stair == next.household.summary.unit.stair
+    };
+    let is_same_sheet = |one: &Home, next: &Home| {
+        if is_reminder { is_same_building(one, next) } else { is_same_stairwell(one, next) }
     };
 
     let frame = frame.clone().without_seal();
-    let render_sheet = |households: &[&Household]| {
+    let render_sheet = |homes: &[Home]| {
         let body = html! {
-            @if is_reminder {
-                p {
-                    @if has_slips {
-                        "票箱旁打了勾的不在名单上。手机上投了票的仍在名单上。"
-                    } @else {
-                        "交回了选票的、票箱旁打了勾的不在名单上。"
-                    }
-                }
+            p {
+                (list.printed_by) " " (format_time(&frame.calendar, list.at)) " 打印。只给工作人员看，不要张贴或转发。"
             }
-            @for stairwell in households.chunk_by(is_same_stairwell) { (render_stairwell(stairwell)) }
+            @for stairwell in homes.chunk_by(is_same_stairwell) { (render_stairwell(stairwell)) }
         };
         let class = if is_reminder { "doors round reminder brief" } else { "doors round" };
         frame.render(&Sheet { class, title: "上门名单", body, ..Sheet::default() })
     };
 
-    let remaining: Vec<&Household> =
-        households.iter().filter(|door| !returned.contains(&door.summary.number)).collect();
     let pages = html! {
-        @for sheet in remaining.chunk_by(is_same_sheet) { (render_sheet(sheet)) }
-        @if remaining.is_empty() && is_reminder { (render_sheet(&[])) }
+        @for sheet in list.homes.chunk_by(is_same_sheet) { (render_sheet(sheet)) }
+        @if list.homes.is_empty() { (render_sheet(&[])) }
     };
     Document::new(&frame.letterhead, "上门名单", &[STYLE], pages)
 }

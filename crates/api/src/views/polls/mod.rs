@@ -410,6 +410,10 @@ pub struct PollSummary {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     posts_choices: bool,
+    /// Whether staff can see which homes have taken part. They never see a secret choice.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    participation_visible: bool,
     /// The round number, starting at 1. It increases when the poll returns to an earlier state or a
     /// list is published again.
     round: u32,
@@ -516,6 +520,7 @@ impl From<&polls::Poll> for PollSummary {
             paper_only: poll.is_paper_only(),
             ballot: poll.has_signed_ballots().then_some(BallotKind::Signed),
             posts_choices: poll.posts_choices(),
+            participation_visible: poll.shows_participation(),
             round: course.version(),
             rules: RuleSetSummary {
                 id: rules.id.clone(),

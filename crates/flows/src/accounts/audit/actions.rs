@@ -523,6 +523,15 @@ actions! {
             ["给一个单元发投票提醒", "Owners in a stairwell reminded to vote"]
         ),
         /// A request for a paper ballot or a new slip was marked as done.
+        AddressApproved => (
+            "slips.address_approved",
+            ["核实邮寄地址", "Postal address approved"]
+        ),
+        HomesPrinted => ("list.homes_printed", ["打印各户名单", "Printed the list of homes"]),
+        LookedAtNumberToCall => (
+            "looked.number_to_call",
+            ["查看要联系的业主的电话", "Viewed the phone number of an owner to call"]
+        ),
         RequestDone => (
             "slips.request_done",
             [

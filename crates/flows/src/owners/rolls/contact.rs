@@ -179,6 +179,21 @@ pub(crate) fn find_number_to_call(
     Ok(phone.filter(|phone| phone.source == PhoneSource::File).map(|phone| phone.number))
 }
 
+/// Like [`find_number_to_call`], for a voter's holders.
+pub(crate) fn list_numbers_to_call(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    holders: &[OwnerId],
+) -> Result<Vec<Zeroizing<String>>> {
+    let mut numbers = Vec::new();
+    for holder in holders {
+        numbers.extend(
+            find_number_to_call(ctx, community, holder)?.filter(|one| !numbers.contains(one)),
+        );
+    }
+    Ok(numbers)
+}
+
 /// Whether one of these holders got this number from a claim.
 pub(crate) fn is_claimed_number(
     ctx: &mut Context<'_>,

@@ -61,8 +61,8 @@ pub mod words;
 pub use amend::amend;
 pub(crate) use amend::{Amendment, UnitChange};
 pub(crate) use contact::{
-    SmsNumber, find_number_to_call, find_sms_number, is_claimed_number, list_phones,
-    load_sms_numbers,
+    SmsNumber, find_number_to_call, find_sms_number, is_claimed_number, list_numbers_to_call,
+    list_phones, load_sms_numbers,
 };
 pub use content::{Owner, Unit, UnitContent};
 pub(crate) use erase::erase_unused_units;

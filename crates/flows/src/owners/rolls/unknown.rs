@@ -20,6 +20,7 @@ const SAMPLE_SIZE: i64 = 100;
 pub const LABEL: &str = "业主不详，请登记";
 /// The same for a flat whose owners have all died.
 pub const DECEASED_LABEL: &str = "业主已故，请登记";
+pub const LABELS: [&str; 2] = [LABEL, DECEASED_LABEL];
 
 /// An import stores the first of these. API clients can also confirm the word in their file.
 const PLACEHOLDERS: &[&str] = &[

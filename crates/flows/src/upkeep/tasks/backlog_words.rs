@@ -283,7 +283,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Owners need a slip to vote. Print the slips, then deliver them",
                 ],
                 button: ["去安排", "Arrange"],
-                screen: Screen::Poll("deliveries"),
+                screen: Screen::Poll("homes?mark=undelivered"),
             },
         ),
         BacklogKind::VoterRequests => task(
@@ -300,7 +300,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Owners sent these from their phones. Each one shows the promised delivery time",
                 ],
                 button: ["去安排", "Arrange"],
-                screen: Screen::Poll("requests"),
+                screen: Screen::Poll("homes?mark=requested"),
             },
         ),
         BacklogKind::HouseholdRequests => task(
@@ -317,7 +317,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "The owners made these requests during a home visit",
                 ],
                 button: ["去安排", "Arrange"],
-                screen: Screen::Poll("deliveries"),
+                screen: Screen::Poll("homes?mark=wished"),
             },
         ),
         BacklogKind::Envelopes => task(

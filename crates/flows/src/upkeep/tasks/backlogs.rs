@@ -492,11 +492,10 @@ fn load_poll(
         tasks.add(BacklogKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
     }
     if access.has_permission(Permission::DeliverSlips) {
-        let pending_requests = requests::list(ctx, access, &poll)?;
-        let oldest = pending_requests.iter().map(|request| request.requested_at).min();
+        let times = requests::list_open_times(ctx, access, &poll)?;
         tasks.add(
             BacklogKind::VoterRequests,
-            (i64::try_from(pending_requests.len()).unwrap_or(i64::MAX), oldest),
+            (i64::try_from(times.len())?, times.into_iter().min()),
         );
     }
     if access.has_permission(Permission::DeliverSlips)
@@ -574,7 +573,7 @@ fn count_undelivered_slips(
     {
         return Ok(0);
     }
-    Ok(i64::try_from(register::count_due_deliveries(ctx, poll, access.allowed_buildings())?)?)
+    Ok(i64::try_from(register::count_due_deliveries(ctx, access, poll)?)?)
 }
 
 /// A teller's next task after voting: enter the envelopes from the boxes, then count, then seal

@@ -13,12 +13,13 @@ use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
 use crate::upkeep::tasks::task::{Stakes, Task};
-use crate::voting::casting::estimate::{Coverage, Estimate};
+use crate::voting::casting::estimate::Estimate;
+use crate::voting::casting::insight::Insight;
 use crate::voting::casting::request_states;
 use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::doors::register;
 use crate::voting::paper::closing;
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls;
 use crate::voting::team;
 use crate::voting::timeline::{self, PhaseProgress};
 use crate::{Context, Result};
@@ -28,7 +29,7 @@ use crate::{Context, Result};
 const EXTENSION_LEAD_DAYS: i64 = 3;
 
 const EXTENSION_POSSIBLE: Text = [
-    "录完如果不够，截止以前还可以延长一次投票。",
+    "记完如果不够，截止以前还可以延长一次投票。",
     "If turnout then looks too low, you can extend voting once before it ends.",
 ];
 
@@ -60,9 +61,11 @@ fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>>
 /// Warns after voting that turnout is below two thirds, once the boxes have been emptied.
 pub(super) fn warn_of_shortfall(
     ctx: &mut Context<'_>,
-    poll: &Poll,
+    facts: &PollFacts<'_>,
 ) -> Result<Option<Text<String>>> {
-    let Turnout { took_part, entitled } = turnout::total(ctx, &poll.row.id)?;
+    let poll = facts.poll;
+    let insight = Insight::of(ctx, &facts.counted.access, poll)?;
+    let (Turnout { took_part, entitled }, _) = turnout::total_for(ctx, poll, insight)?;
     let Some([zh, en]) = describe_shortfall(least_participation(entitled), took_part) else {
         return Ok(None);
     };
@@ -80,41 +83,19 @@ pub(super) fn warn_of_shortfall(
     ]))
 }
 
-/// Asks for the ticks that are missing from the caller's buildings.
-fn find_tick_task(facts: &PollFacts<'_>, estimate: &Estimate) -> Option<Task> {
-    let access = &facts.counted.access;
-    let count =
-        estimate.awaited.iter().filter(|(building, _)| access.may_work_in(building)).count();
-    let [zh, en] = match estimate.caught_up_at {
-        None => ["票箱里有多少票还不知道", "Nobody knows how many used a box"].map(str::to_owned),
-        Some(_) => [
-            format!("还有 {count} 个单元没有算上"),
-            format!(
-                "The estimate lacks {count} {}",
-                if count == 1 { "stairwell" } else { "stairwells" }
-            ),
-        ],
-    };
-    (count > 0).then(|| words::ENTER_TICKS.build().with_words([&zh, &en]))
+/// Asks for visits, and says how many votes the boxes could still add.
+fn describe_visits([zh, en]: Text<String>, estimate: Option<&Estimate>) -> Task {
+    let mut task = words::REMIND_VOTERS.build().with_words([&zh, &en]);
+    if let Some(Estimate { papers_out: count @ 1.., .. }) = estimate {
+        task.details.push([
+            format!("另有 {count} 户的纸质选票还在外面。看到投进票箱的，请记为已投箱。"),
+            format!("Paper ballots still out: {count}. Mark the homes that were seen at a box."),
+        ]);
+    }
+    task
 }
 
-/// Asks for visits, and says whether the shortfall is an estimate.
-fn describe_visits([zh, en]: Text<String>, coverage: Option<Coverage>) -> Task {
-    let task = words::REMIND_VOTERS.build().with_words([&zh, &en]);
-    let [word_zh, word_en] = match coverage {
-        None => return task,
-        Some(Coverage::Complete) => ["估计", "an estimated"],
-        Some(Coverage::Partial | Coverage::Unknown) => ["估计最多", "up to an estimated"],
-    };
-
-    let title = [
-        format!("{word_zh}还差 {zh}，请安排上门提醒"),
-        format!("Turnout is {word_en} {en} short: arrange visits"),
-    ];
-    Task { title, ..task }
-}
-
-/// Lists what to do about a turnout that is below the quorum, or is not known to have reached it.
+/// Lists what to do about a turnout that is below the quorum, even with the homes seen at a box.
 fn list_turnout_tasks(
     facts: &PollFacts<'_>,
     needed: Weight,
@@ -124,19 +105,16 @@ fn list_turnout_tasks(
     let due = find_readiness_day(facts.poll)?;
     let is_time_to_extend = facts.poll.find_extension_limit().is_some()
         && due.is_some_and(|due| count_days(facts.today, due) <= EXTENSION_LEAD_DAYS);
-    let coverage = estimate.map(|estimate| estimate.coverage);
-    let mut tasks = Vec::from_iter(estimate.and_then(|estimate| find_tick_task(facts, estimate)));
 
-    if coverage == Some(Coverage::Unknown) {
-        if is_time_to_extend && let Some(task) = tasks.first_mut() {
-            task.details.push(EXTENSION_POSSIBLE.map(str::to_owned));
-        }
+    // Until somebody marks who used a box, a shortfall says nothing if most votes could be there.
+    let is_blind = estimate.is_some_and(|one| one.ticked == 0 && one.papers_out > took_part.people);
+    let mut tasks = Vec::new();
+    if is_blind {
+        let mut task = words::ENTER_TICKS.build();
+        task.details.extend(is_time_to_extend.then(|| EXTENSION_POSSIBLE.map(str::to_owned)));
+        tasks.push(task);
     } else if let Some(shortfall) = describe_shortfall(needed, took_part) {
-        // Visits come first if they are needed whatever the missing ticks say.
-        let missing = needed.people.saturating_sub(took_part.people);
-        let is_surely_short = estimate.is_none_or(|estimate| estimate.unseen < missing);
-        let position = if is_surely_short { 0 } else { tasks.len() };
-        tasks.insert(position, describe_visits(shortfall, coverage));
+        tasks.push(describe_visits(shortfall, estimate));
         tasks.extend(is_time_to_extend.then(|| words::EXTEND_VOTING.build()));
     }
 
@@ -156,7 +134,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     let mut spare_count = usize::MAX;
     if poll.phase() == Phase::Open
         && let Some(PhaseProgress::Voting { turnout, required_turnout, estimate }) =
-            timeline::load_phase_progress(ctx, poll)?
+            timeline::load_phase_progress(ctx, &facts.counted.access, poll)?
     {
         let estimate = estimate.as_ref();
         let took_part = estimate.map_or(turnout.took_part, |estimate| estimate.took_part);
@@ -171,7 +149,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
         match facts.counted.tasks.iter().find(|backlog| backlog.kind == BacklogKind::Deliveries) {
             Some(backlog) => usize::try_from(backlog.count)?,
             None if slip_delivery::has_slips(ctx.conn, &poll.row.id)? => {
-                register::count_due_deliveries(ctx, poll, facts.counted.access.allowed_buildings())?
+                register::count_due_deliveries(ctx, &facts.counted.access, poll)?
             }
             None => 0,
         };

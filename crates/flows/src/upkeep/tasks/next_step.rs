@@ -418,7 +418,7 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
         return Ok(None);
     }
 
-    let mut task = match timeline::load_phase_progress(ctx, facts.poll)? {
+    let mut task = match timeline::load_counting_progress(ctx, facts.poll)? {
         Some(PhaseProgress::Counting { entries_until: Some(until), .. }) => {
             warn_about_unrecorded_envelopes(words::CALL_TELLERS.build(), facts.poll, until)
         }
@@ -431,7 +431,7 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
         _ => return Ok(None),
     };
 
-    task.details.extend(doors::warn_of_shortfall(ctx, facts.poll)?);
+    task.details.extend(doors::warn_of_shortfall(ctx, facts)?);
     set_count_wait(task, facts.poll).map(Some)
 }
 

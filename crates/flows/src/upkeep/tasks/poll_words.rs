@@ -439,7 +439,7 @@ pub(super) const REMIND_VOTERS: Template = Template {
             "The poll is only valid if turnout reaches two thirds",
         ],
         button: ["安排上门", "Arrange visits"],
-        screen: Screen::Poll("deliveries"),
+        screen: Screen::Poll("homes?state=open"),
     },
 };
 
@@ -449,14 +449,17 @@ pub(super) const ENTER_TICKS: Template = Template {
     roles: CANVASSING_ROLES,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["{}，请录入打勾名单", "{}: enter the ticks from the boxes"],
-        hint: [
-            "印一份名单放在票箱旁，谁来投票就勾上谁的房号。录入以后，不用开箱也能估计还差多少",
-            "Print a list for each box, and tick each flat that votes there. Once you enter the \
-             ticks, you get an estimate without opening a box",
+        title: [
+            "票箱里有多少票还不知道，请记下已投箱的户",
+            "Nobody knows how many used a box: mark the homes that did",
         ],
-        button: ["录入打勾名单", "Enter ticks"],
-        screen: Screen::Poll("ticks"),
+        hint: [
+            "印一份打勾名单放在票箱旁，谁来投票就勾上谁的房号。记进来以后，不用开箱也知道还差多少",
+            "Print a tick list for each box, and tick each flat that votes there. Once you mark those \
+             homes, you see the shortfall without opening a box",
+        ],
+        button: ["记已投箱", "Mark homes"],
+        screen: Screen::Poll("homes?state=open"),
     },
 };
 

@@ -217,7 +217,7 @@ pub(super) fn describe_poll(
     let shows_turnout =
         phase == Phase::Open && counted.access.has_permission(Permission::SeeTurnout);
     let turnout = match shows_turnout
-        .then(|| timeline::load_phase_progress(ctx, poll))
+        .then(|| timeline::load_phase_progress(ctx, &counted.access, poll))
         .transpose()?
         .flatten()
     {

@@ -1,9 +1,12 @@
-//! The tasks for appointing a poll's team, and its members' tasks as trustees.
+//! The tasks for appointing a poll's team and canvassers, and the team's tasks as trustees.
 
 use yepiao_assembly::course::Phase;
-use yepiao_store::voting::trustee;
+use yepiao_store::accounts::invitation;
+use yepiao_store::voting::{poll_staff, trustee};
 
 use crate::accounts::committee;
+use crate::accounts::roles::Role;
+use crate::owners::rolls;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::polls::{PollFacts, find_preparation_deadline};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
@@ -13,6 +16,9 @@ use crate::voting::polls::Poll;
 use crate::voting::team::{self, MemberState};
 use crate::voting::timeline::{self, PhaseProgress};
 use crate::{Context, Permission, Result};
+
+/// The team can visit this many owners without help.
+const MAX_OWNERS_WITHOUT_CANVASSERS: u64 = 50;
 
 const NAME_TEAM: Template = Template {
     kind: TaskKind::Todo(Todo::NameTeam),
@@ -38,6 +44,31 @@ const AWAIT_MEMBER: Template = Template {
         screen: Screen::Poll("team"),
     },
     ..NAME_TEAM
+};
+
+const ADD_CANVASSERS: Template = Template {
+    kind: TaskKind::Todo(Todo::AddCanvassers),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["请三长帮忙上门", "Add canvassers to visit the homes"],
+        hint: [
+            "发布会议公告以前加入的，公告会写上姓名，不用同事确认",
+            "The meeting notice will name those who join before you announce it, and nobody has to confirm them",
+        ],
+        button: ["去添加三长", "Add canvassers"],
+        screen: Screen::Poll("staff"),
+    },
+};
+
+const AWAIT_CANVASSERS: Template = Template {
+    wording: Wording {
+        title: ["还有三长没有加入", "Some canvassers have not joined yet"],
+        button: ["去查看", "View"],
+        ..ADD_CANVASSERS.wording
+    },
+    ..ADD_CANVASSERS
 };
 
 const MAKE_OWN_KEY: Template = Template {
@@ -133,6 +164,53 @@ pub(super) fn warn_before_announcing(
     Ok(())
 }
 
+/// Suggests canvassers while the meeting notice can still name them.
+pub(super) fn offer_canvassers(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+    tasks: &mut Vec<Task>,
+) -> Result<()> {
+    let poll = facts.poll;
+    let is_chair = facts.counted.access.has_permission(Permission::Conduct);
+    if !is_chair || poll.phase() == Phase::Draft || poll.phase() >= Phase::Announced {
+        return Ok(());
+    }
+
+    let (template, warning) =
+        if invitation::has_unused(ctx.conn, &poll.row.community_id, &poll.row.id)? {
+            let warning = [
+                "还有三长没有加入。请他们先打开邀请，会议公告才会写上他们的姓名。",
+                "Some canvassers have not joined yet. Ask them to open their invitations first, so \
+                 that the meeting notice names them.",
+            ];
+            (AWAIT_CANVASSERS, warning)
+        } else if needs_canvassers(ctx, poll)? {
+            let warning = [
+                "要请三长上门的，请先添加，会议公告才会写上他们的姓名。",
+                "If canvassers will help, add them first, so that the meeting notice names them.",
+            ];
+            (ADD_CANVASSERS, warning)
+        } else {
+            return Ok(());
+        };
+
+    if let Some(task) = tasks.iter_mut().find(|task| task.kind == poll_words::ANNOUNCE.kind) {
+        task.details.push(warning.map(str::to_owned));
+    }
+    tasks.push(template.build());
+    Ok(())
+}
+
+fn needs_canvassers(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let community = &poll.row.community_id;
+    if poll_staff::assigned_roles(ctx.conn, community, &poll.row.id)?.contains(&Role::Canvasser) {
+        return Ok(false);
+    }
+
+    let Some(version) = rolls::latest(ctx, community)? else { return Ok(false) };
+    Ok(rolls::read_total(&version)?.people > MAX_OWNERS_WITHOUT_CANVASSERS)
+}
+
 /// Gives a trustee on the team their own task, in place of the task to remind the trustees.
 pub(super) fn add_key_task(
     ctx: &mut Context<'_>,
@@ -166,7 +244,7 @@ fn is_share_awaited(ctx: &mut Context<'_>, poll: &Poll, trustee_number: i64) -> 
         submitted_count,
         required_trustee_count,
         ..
-    }) = timeline::load_phase_progress(ctx, poll)?
+    }) = timeline::load_counting_progress(ctx, poll)?
     else {
         return Ok(false);
     };

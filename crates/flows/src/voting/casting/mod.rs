@@ -26,6 +26,7 @@ pub mod factor;
 pub mod holders;
 pub(crate) mod id_digits;
 pub(crate) mod independence;
+pub mod insight;
 pub(crate) mod linked;
 mod notify;
 pub mod official;

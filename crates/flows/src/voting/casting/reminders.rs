@@ -102,8 +102,8 @@ pub fn list_due(ctx: &mut Context<'_>) -> Result<BTreeMap<PollId, Vec<i64>>> {
 
 /// Sends reminders that are due. They are dropped if the poll is not open.
 ///
-/// They are also sent to voters who have already voted. Otherwise staff could request a reminder in
-/// somebody's name, and see in the list of messages whether that person has voted.
+/// They are also sent to voters who have already voted. Otherwise a candidate on the staff could
+/// request a reminder for somebody, and see in the list of messages whether that person has voted.
 pub fn send_due(ctx: &mut Context<'_>, poll: &PollId, numbers: &[i64]) -> Result<()> {
     let locked_poll = polls::lock_as_system(ctx, poll)?;
     let mut voters = Vec::new();

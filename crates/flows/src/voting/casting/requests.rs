@@ -8,6 +8,8 @@
 //! somebody marks it as done, or voting ends. Casting a vote closes none: the staff would learn who
 //! has voted by watching which requests disappear.
 
+use std::collections::BTreeMap;
+
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
 use yepiao_election::log::opening::Maker;
@@ -17,12 +19,13 @@ use yepiao_store::ids::{PollId, VoterRequestId};
 use yepiao_store::voting::voter;
 pub use yepiao_store::voting::voter_request::RequestKind;
 use yepiao_store::voting::voter_request::{self, VoterRequest};
-use yepiao_store::{TextEnum as _, TimeDelta, Timestamp, text_enum};
+use yepiao_store::{TimeDelta, Timestamp, text_enum};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::owners::{messages, rolls};
+use crate::voting::casting::callbacks::Callback;
 use crate::voting::casting::{CastingPoll, callbacks, factor, session};
 use crate::voting::opening::{addresses, voters};
 use crate::voting::polls::{self, LockedPoll, Poll};
@@ -30,6 +33,7 @@ use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;
+const MAX_POSTAL_ADDRESS_LEN: usize = 200;
 /// The time from midnight on the day of a request to its deadline, which is 19:00 the next day.
 const DUE_AFTER_MIDNIGHT: TimeDelta = TimeDelta::hours(24 + 19);
 
@@ -75,10 +79,11 @@ impl From<RequestKind> for Way {
 pub struct RequestDetails {
     pub(super) way: Way,
     phone: Option<Zeroizing<String>>,
+    address: Option<Zeroizing<String>>,
 }
 
 impl RequestDetails {
-    pub fn new(way: Way, phone: Option<&str>) -> Result<Self, Refusal> {
+    pub fn new(way: Way, phone: Option<&str>, address: Option<&str>) -> Result<Self, Refusal> {
         let phone = match (way.is_remote(), phone) {
             (true, Some(phone)) => Some(Zeroizing::new(callbacks::parse_number(phone)?)),
             (true, None) => {
@@ -89,34 +94,19 @@ impl RequestDetails {
             }
             (false, None) => None,
         };
-        Ok(Self { way, phone })
+        if address.is_some() && way != Way::Post {
+            return Err(Refusal::Field { field: "address", reason: FieldError::Unknown });
+        }
+
+        let address = address.map(|text| fields::line("address", text, MAX_POSTAL_ADDRESS_LEN));
+        Ok(Self { way, phone, address: address.transpose()?.map(Zeroizing::new) })
     }
 }
 
 impl From<RequestKind> for RequestDetails {
     fn from(kind: RequestKind) -> Self {
-        Self { way: kind.into(), phone: None }
+        Self { way: kind.into(), phone: None, address: None }
     }
-}
-
-/// A request that staff have not handled yet.
-pub struct PendingRequest {
-    pub id: VoterRequestId,
-    /// The voter's number.
-    pub number: i64,
-    /// The address to which the voter's slip is delivered.
-    pub unit: UnitAddress,
-    /// The voter's masked name.
-    pub name: String,
-    /// The kind of request: paper ballot or new slip.
-    pub kind: RequestKind,
-    /// Whether the request was made with the voter's slip.
-    pub has_slip: bool,
-    /// When the request was first made.
-    pub requested_at: Timestamp,
-    pub due_at: Timestamp,
-    /// The requested delivery methods, without duplicates.
-    pub ways: Vec<Way>,
 }
 
 pub(super) fn accepts_requests(poll: &Poll) -> bool {
@@ -244,7 +234,15 @@ fn save_request(
 
     row.with_slip |= with_slip;
     match &details.phone {
-        Some(phone) => callbacks::add(ctx, &mut row, details.way, phone)?,
+        Some(phone) => {
+            let callback = Callback {
+                way: details.way,
+                phone: phone.clone(),
+                address: details.address.clone(),
+                is_address_approved: false,
+            };
+            callbacks::add(ctx, &mut row, callback)?;
+        }
         None => row.is_remote = false,
     }
 
@@ -334,39 +332,22 @@ pub(crate) fn reopen(
     }
 }
 
-/// Lists the open requests, oldest first. A canvasser gets only the requests from their assigned
-/// buildings.
-pub fn list(
+/// Returns when each open request in the caller's buildings was made.
+pub(crate) fn list_open_times(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-) -> Result<Vec<PendingRequest>> {
+) -> Result<Vec<Timestamp>> {
     if !accepts_requests(poll) {
         return Ok(Vec::new());
     }
 
     let mut rows = voter_request::list_open_requests(ctx.conn, &poll.row.id)?;
     rows.retain(|(_, voter)| access.may_work_in(&voter.building));
-
-    let requests = rows.into_iter().map(|(row, voter)| {
-        let callbacks = callbacks::open(ctx, &row)?;
-        let is_requested = |way: &Way| {
-            (!row.is_remote && *way == Way::from(row.wants))
-                || callbacks.iter().any(|callback| callback.way == *way)
-        };
-        Ok(PendingRequest {
-            ways: Way::ALL.iter().copied().filter(is_requested).collect(),
-            due_at: due_at(poll, row.asked_at),
-            kind: row.wants,
-            id: row.id,
-            number: row.number,
-            unit: UnitAddress { building: voter.building, stair: voter.stair, room: voter.room },
-            name: voter.masked_name,
-            has_slip: row.with_slip,
-            requested_at: row.asked_at,
-        })
-    });
-    requests.collect()
+    // A home can ask for both a slip and a paper ballot, but counts once.
+    let by_voter: BTreeMap<i64, Timestamp> =
+        rows.iter().rev().map(|(row, _)| (row.number, row.asked_at)).collect();
+    Ok(by_voter.into_values().collect())
 }
 
 /// Loads a request. A canvasser can load only those of their own buildings.

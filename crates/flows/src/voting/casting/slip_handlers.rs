@@ -34,8 +34,14 @@ impl Trail {
     }
 
     fn was_carried_on(&self, visit: &Visit) -> bool {
-        let has_failed =
-            matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused | Outcome::ComeBack);
+        let has_failed = matches!(
+            visit.outcome,
+            Outcome::NobodyHome
+                | Outcome::Refused
+                | Outcome::ComeBack
+                | Outcome::Away
+                | Outcome::Declined
+        );
         visit.slip_id.is_some() || (has_failed && self.was_in_transit(visit.visited_at))
     }
 }

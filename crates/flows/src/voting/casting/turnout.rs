@@ -12,13 +12,14 @@ use yepiao_election::weight::Weight;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, TurnoutRow};
-use yepiao_store::voting::voter;
+use yepiao_store::voting::{home, voter};
 
 use crate::accounts::communities;
 use crate::voting::casting::estimate::{self, Estimate};
+use crate::voting::casting::insight::Insight;
 use crate::voting::casting::{CastingPoll, load_opened_poll};
 use crate::voting::doors::flats::Stairwell;
-use crate::voting::opening::deliveries::{self, State};
+use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, InternalError, OptionExt, Result, ResultExt as _};
 
 /// Number of leaves or voters read per query.
@@ -39,7 +40,7 @@ pub struct Turnout {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct StairTurnout {
     pub turnout: Turnout,
-    /// The number of voters in this stairwell who were handed a valid slip.
+    /// The number of voters in this stairwell who were handed a valid slip or a paper ballot.
     pub delivered_count: u64,
     /// The turnout including the boxes, if the poll has an estimate.
     pub estimated: Option<Weight>,
@@ -67,6 +68,16 @@ impl Turnout {
         Self { took_part: Weight { area, ..took_part }, entitled }
     }
 
+    /// Like [`Self::with_rounded_area`], but an area that has reached the quorum stays there.
+    pub(crate) fn blurred(self) -> Self {
+        let needed = least_participation(self.entitled).area;
+        let mut rounded = self.with_rounded_area();
+        if self.took_part.area >= needed {
+            rounded.took_part.area = rounded.took_part.area.max(needed);
+        }
+        rounded
+    }
+
     fn add(&mut self, area: u64, voted: bool) -> Result<()> {
         let weight = Weight { people: 1, area };
         self.entitled = add_weight(self.entitled, weight)?;
@@ -77,7 +88,7 @@ impl Turnout {
     }
 }
 
-fn to_weight(people: i64, area: i64) -> Result<Weight> {
+pub(super) fn to_weight(people: i64, area: i64) -> Result<Weight> {
     Ok(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? })
 }
 
@@ -119,35 +130,50 @@ pub fn total(ctx: &mut Context<'_>, poll: &PollId) -> Result<Turnout> {
     })
 }
 
-/// Computes the turnout by building and stairwell from the individual voters, and returns it with
-/// the whole poll's estimate. A canvasser sees only their assigned buildings.
+/// Returns the whole poll's turnout and estimate. Only those who may see every home get the exact
+/// areas, because each increase would identify a flat.
+pub fn total_for(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    insight: Insight,
+) -> Result<(Turnout, Option<Estimate>)> {
+    let recorded = total(ctx, &poll.row.id)?;
+    let estimate = estimate::find(ctx, poll, recorded)?;
+    if insight == Insight::AllHomes {
+        return Ok((recorded, estimate));
+    }
+
+    let blur = |took_part| Turnout { took_part, ..recorded }.blurred().took_part;
+    let estimate = estimate.map(|one| Estimate { took_part: blur(one.took_part), ..one });
+    Ok((recorded.blurred(), estimate))
+}
+
+/// Returns the turnout by building and stairwell, with the whole poll's estimate. A canvasser sees
+/// only their assigned buildings.
 pub fn by_stair(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &PollId,
 ) -> Result<(BTreeMap<Stairwell, StairTurnout>, Option<Estimate>)> {
     let opened = load_opened_poll(ctx, access, poll)?;
-    let estimate = estimate::find(ctx, &opened)?;
-    let voted = voted_credentials(ctx, poll)?;
+    let insight = Insight::of(ctx, access, &opened)?;
+    insight.check_sees_details()?;
+    let (_, estimate) = total_for(ctx, &opened, insight)?;
 
-    let mut stairs: BTreeMap<Stairwell, StairTurnout> = BTreeMap::new();
-    deliveries::for_each_voter(ctx, access, poll, |voter, slip| {
-        let area = u64::try_from(voter.area)?;
-        let stair = stairs.entry((voter.building, voter.stair)).or_default();
-        stair.turnout.add(area, voter.point.is_some_and(|point| voted.contains(&point)))?;
-        stair.delivered_count =
-            stair.delivered_count.saturating_add(u64::from(matches!(slip, State::HandedOver(_))));
-        Ok(())
-    })?;
-
-    for stair in stairs.values_mut() {
-        stair.estimated = estimate.as_ref().map(|_| stair.turnout.took_part);
-    }
-    for voter in estimate.iter().flat_map(|estimate| &estimate.in_boxes) {
-        let stair = stairs.get_mut(&voter.stairwell);
-        if let Some(sum) = stair.and_then(|stair| stair.estimated.as_mut()) {
-            *sum = add_weight(*sum, voter.weight)?;
+    let mut stairs = BTreeMap::new();
+    for row in home::sum_by_stairwell(ctx.conn, poll)? {
+        if !access.may_work_in(&row.building) {
+            continue;
         }
+
+        let took_part = to_weight(row.voted, row.voted_area)?;
+        let with_boxes = add_weight(took_part, to_weight(row.ticked, row.ticked_area)?)?;
+        let stair = StairTurnout {
+            turnout: Turnout { took_part, entitled: to_weight(row.people, row.area)? },
+            delivered_count: u64::try_from(row.delivered)?,
+            estimated: estimate.map(|_| with_boxes),
+        };
+        stairs.insert((row.building, row.stair), stair);
     }
     Ok((stairs, estimate))
 }
@@ -158,8 +184,6 @@ pub struct DailyTurnout {
     pub days: Vec<DayTurnout>,
     /// The total weight of all eligible voters.
     pub entitled: Weight,
-    /// The day of [`Estimate::caught_up_at`].
-    pub caught_up_on: Option<Date>,
 }
 
 pub struct DayTurnout {
@@ -179,7 +203,8 @@ pub fn daily_turnout(
     poll: &PollId,
 ) -> Result<DailyTurnout> {
     let opened = load_opened_poll(ctx, access, poll)?;
-    let estimate = estimate::find(ctx, &opened)?;
+    Insight::of(ctx, access, &opened)?.check_sees_details()?;
+    let (_, estimate) = total_for(ctx, &opened, Insight::AllHomes)?;
     let community = communities::get(ctx, access)?;
     let local_date = |time| communities::local_date(&community, time);
 
@@ -208,11 +233,14 @@ pub fn daily_turnout(
     }
 
     let mut ticked_by_day = HashMap::<Date, Weight>::new();
-    let ticked_voters = estimate.iter().flat_map(|estimate| &estimate.in_boxes);
-    for voter in ticked_voters.filter(|voter| access.may_work_in(&voter.stairwell.0)) {
-        let day = local_date(voter.entered_at)?.clamp(first_day, last_day);
-        let sum = ticked_by_day.entry(day).or_default();
-        *sum = add_weight(*sum, voter.weight)?;
+    let ticked_voters =
+        if estimate.is_some() { home::list_ticked(ctx.conn, poll)? } else { Vec::new() };
+    for voter in ticked_voters {
+        if !voter.has_voted && access.may_work_in(&voter.building) {
+            let day = local_date(voter.entered_at)?.clamp(first_day, last_day);
+            let sum = ticked_by_day.entry(day).or_default();
+            *sum = add_weight(*sum, to_weight(1, voter.area)?)?;
+        }
     }
 
     let mut days = Vec::new();
@@ -229,9 +257,7 @@ pub fn daily_turnout(
         days.push(DayTurnout { day, took_part, estimated });
     }
 
-    let caught_up_at = estimate.and_then(|estimate| estimate.caught_up_at);
-    let caught_up_on = caught_up_at.map(local_date).transpose()?;
-    Ok(DailyTurnout { days, entitled: total.entitled, caught_up_on })
+    Ok(DailyTurnout { days, entitled: total.entitled })
 }
 
 fn leaf_time(leaf: &Leaf) -> Result<Timestamp, InternalError> {

@@ -36,8 +36,12 @@ const MAX_OTHERS: usize = 5;
 
 /// Lists every flat in the order of the addresses.
 pub(super) fn list(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Flat>> {
+    to_flats(voter::list_addresses(ctx.conn, poll)?)
+}
+
+fn to_flats(voters: Vec<VoterAddresses>) -> Result<Vec<Flat>> {
     let mut flats = Vec::new();
-    for voter in voter::list_addresses(ctx.conn, poll)? {
+    for voter in voters {
         let VoterAddresses { number, building, stair, room, masked_name, other_units } = voter;
         let mut units: Vec<UnitAddress> =
             column::from_json("poll_voters.other_units", &other_units)?;
@@ -72,6 +76,17 @@ pub fn list_visible(
     Ok(flats)
 }
 
+/// Lists those flats in the caller's buildings whose voter has several.
+pub fn list_shared(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Vec<Flat>> {
+    let mut flats = to_flats(voter::list_shared_addresses(ctx.conn, &poll.row.id)?)?;
+    flats.retain(|flat| access.may_work_in(&flat.unit.building));
+    Ok(flats)
+}
+
 pub fn group_by_stairwell(flats: &[Flat]) -> impl Iterator<Item = &[Flat]> {
     flats.chunk_by(|one, next| one.is_beside(&next.unit))
 }
@@ -86,7 +101,7 @@ pub struct FurtherFlats {
 impl FurtherFlats {
     pub fn load(ctx: &mut Context<'_>, poll: &PollId) -> Result<Self> {
         let mut further = Self::default();
-        for flat in list(ctx, poll)?.into_iter().filter(|flat| !flat.others.is_empty()) {
+        for flat in to_flats(voter::list_shared_addresses(ctx.conn, poll)?)? {
             if flat.is_main {
                 further.by_voter.insert(flat.number, flat.others);
             } else {

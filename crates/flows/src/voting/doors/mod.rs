@@ -1,11 +1,9 @@
-//! Door-to-door visits (上门). [`list`] gives a phone all the data it needs offline, and [`visits`]
-//! records the reports that the phone uploads later. [`unreachable`](mod@unreachable) handles
-//! delivery by public notice to owners who were not reached. [`register`] documents both kinds of
-//! delivery.
-//!
-//! This module never reveals who has voted online. [`ticks`] records who was seen at a ballot box.
+//! Reaching every home. [`homes`] lists each one's state and next action, and [`visits`] records
+//! what canvassers report from the door. [`unreachable`](mod@unreachable) handles delivery by public
+//! notice, [`register`] documents all deliveries, and [`ticks`] records who was seen at a ballot box.
 
 pub mod flats;
+pub mod homes;
 pub mod photos;
 pub mod register;
 pub mod ticks;
@@ -16,14 +14,16 @@ use std::collections::{BTreeSet, HashMap};
 
 use visits::Outcome;
 use yepiao_assembly::course::Phase;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
-use yepiao_store::ids::{AccountId, SlipId};
+use yepiao_store::ids::{AccountId, SlipId, VoterRequestId};
 use yepiao_store::voting::slip::{self, Slip};
-use yepiao_store::voting::{paper, visit, voter_request};
+use yepiao_store::voting::voter_request::{self, VoterRequest};
+use yepiao_store::voting::{paper, visit};
+use yepiao_store::{TextEnum as _, Timestamp};
 
+use crate::voting::casting::callbacks;
 use crate::voting::casting::request_states::{self, RequestState};
-use crate::voting::casting::requests::{self, RequestKind};
+use crate::voting::casting::requests::{self, RequestKind, Way};
 use crate::voting::opening::deliveries::{self, DeliveryMethod, Filter, SlipSummary, State};
 use crate::voting::opening::slips;
 use crate::voting::polls::Poll;
@@ -53,13 +53,53 @@ pub struct Household {
     pub requests: Vec<DoorRequest>,
 }
 
+impl Household {
+    fn find_request(&self, kind: RequestKind) -> Option<&DoorRequest> {
+        self.requests.iter().find(|request| request.kind == kind)
+    }
+}
+
 /// A pending request that an owner made online. Voting does not close it.
 pub struct DoorRequest {
+    pub id: VoterRequestId,
     pub kind: RequestKind,
     pub state: RequestState,
+    /// The requested delivery methods, without duplicates.
+    pub ways: Vec<Way>,
+    /// Whether the request was made with the voter's slip.
+    pub has_slip: bool,
     /// Whether the request came only from owners who are away.
     pub is_remote: bool,
+    pub has_approved_address: bool,
+    pub requested_at: Timestamp,
     pub due_at: Timestamp,
+}
+
+impl DoorRequest {
+    fn open(
+        ctx: &Context<'_>,
+        poll: &Poll,
+        row: &VoterRequest,
+        state: RequestState,
+    ) -> Result<Self> {
+        let callbacks = callbacks::open(ctx, row)?;
+        let is_requested = |way: &Way| {
+            (!row.is_remote && *way == Way::from(row.wants))
+                || callbacks.iter().any(|callback| callback.way == *way)
+        };
+
+        Ok(Self {
+            id: row.id.clone(),
+            kind: row.wants,
+            state,
+            ways: Way::ALL.iter().copied().filter(is_requested).collect(),
+            has_slip: row.with_slip,
+            is_remote: row.is_remote,
+            has_approved_address: callbacks.iter().any(|callback| callback.is_address_approved),
+            requested_at: row.asked_at,
+            due_at: requests::due_at(poll, row.asked_at),
+        })
+    }
 }
 
 /// A visit to a household.
@@ -76,7 +116,7 @@ pub struct Visit {
 
 /// Lists the households in the order of the roll, which is also the order of the visits. A
 /// canvasser sees only their assigned buildings.
-pub fn list(
+fn list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
@@ -185,18 +225,19 @@ fn load_households(
 
         let request_rows = requests_by_voter.remove(&summary.number).unwrap_or_default();
         let delivery_recorded_at = summary.delivery().map(|record| record.row.recorded_at);
-        let door_requests =
-            request_states::pick_newest(&request_rows).into_iter().map(|row| DoorRequest {
-                kind: row.wants,
-                state: request_states::derive_state(poll, row, &issued_slips, delivery_recorded_at),
-                is_remote: row.is_remote,
-                due_at: requests::due_at(poll, row.asked_at),
-            });
+        let mut pending_requests = Vec::new();
+        for row in request_states::pick_newest(&request_rows) {
+            let state =
+                request_states::derive_state(poll, row, &issued_slips, delivery_recorded_at);
+            if state.is_pending() {
+                pending_requests.push(DoorRequest::open(ctx, poll, row, state)?);
+            }
+        }
 
         Ok(Household {
             state,
             has_paper: !hand_overs.is_empty(),
-            requests: door_requests.filter(|request| request.state.is_pending()).collect(),
+            requests: pending_requests,
             slip: valid_slip.map(|slip| slip.id.clone()),
             serial: slip_with_visible_serial
                 .map(|slip| slips::decrypt_serial(ctx, slip))

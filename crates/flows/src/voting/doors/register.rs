@@ -9,22 +9,20 @@ use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
 use yepiao_store::ids::AccountId;
 use yepiao_store::voting::voter::VoterSummary;
-use yepiao_store::voting::{paper, slip_delivery, unreached};
+use yepiao_store::voting::{paper, unreached};
 
 use crate::accounts::audit::{self, Action};
-use crate::owners::rolls;
-use crate::voting::casting::{holders, participants};
+use crate::owners::rolls::{self, unknown};
+use crate::voting::casting::insight::Insight;
 use crate::voting::doors::Household;
 use crate::voting::doors::photos::{self, PhotoRule};
 use crate::voting::doors::unreachable::DeliveryNotices;
 use crate::voting::doors::visits::Recipient;
 use crate::voting::late_owners;
-use crate::voting::opening::deliveries::{Filter, SlipSummary};
+use crate::voting::opening::deliveries::Filter;
 use crate::voting::paper::hand_out_lists::{self, Citation};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Result};
-
-const VOTERS_PER_PAGE: i64 = 50;
 
 /// One voter's row in the delivery register.
 pub struct RegisterRow {
@@ -55,79 +53,61 @@ fn load_paper_handouts(
     Ok(papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect())
 }
 
-/// Counts the voters who have no recorded delivery, in all buildings or in the given ones. After
-/// the count, voters who took part are excluded, because they clearly had their slip. Before the
-/// count they are included, because otherwise the number would tell staff who has voted.
+/// Counts the voters in the reader's buildings who have no recorded delivery. Those who took part
+/// clearly had their slip, but are left out only once the reader may know about them.
 pub(crate) fn count_unreached_voters(
     ctx: &mut Context<'_>,
+    reader: Option<&CommunityAccess>,
     poll: &Poll,
-    buildings: Option<&[String]>,
 ) -> Result<usize> {
-    let id = &poll.row.id;
-    let notices = DeliveryNotices::read(ctx, poll)?;
-    let is_wanted =
-        |voter: &VoterSummary| buildings.is_none_or(|names| names.contains(&voter.building));
-    let is_notified = |voter: &VoterSummary| notices.posted_since(&to_address(voter)).is_some();
-
-    if poll.phase() >= Phase::Counted {
-        let voted = participants::participant_numbers(ctx, id)?;
-        let voters = unreached::list(ctx.conn, id)?;
-        return Ok(voters
-            .iter()
-            .filter(|voter| {
-                is_wanted(voter) && !is_notified(voter) && !voted.contains(&voter.number)
-            })
-            .count());
-    }
-
-    // The staff console requests this count after most actions, so avoid loading the voters.
-    let count = match buildings {
-        Some(buildings) => unreached::count_in_buildings(ctx.conn, id, buildings)?,
-        None if poll.is_paper_only() => unreached::count_by_scan(ctx.conn, id)?,
-        None => unreached::count(ctx.conn, id)?,
-    };
-    let listed = unreached::list_in_rooms(ctx.conn, id, &notices.list_possible_rooms())?;
-    Ok(usize::try_from(count)?.saturating_sub(
-        listed.iter().filter(|voter| is_wanted(voter) && is_notified(voter)).count(),
-    ))
+    count_unreached(ctx, reader, poll, &[])
 }
 
-/// Like [`count_unreached_voters`], but zero if a paper-only poll has only unknown owners left to
-/// reach, because they cannot be given a paper ballot.
+/// Like [`count_unreached_voters`], without the unknown owners in a paper-only poll, who cannot be
+/// given a ballot. These are the homes with [`Mark::Undelivered`](super::homes::Mark).
 pub(crate) fn count_due_deliveries(
     ctx: &mut Context<'_>,
+    access: &CommunityAccess,
     poll: &Poll,
-    buildings: Option<&[String]>,
 ) -> Result<usize> {
-    if poll.is_paper_only() && !has_unreached_known_owner(ctx, poll, buildings)? {
-        return Ok(0);
-    }
-    count_unreached_voters(ctx, poll, buildings)
+    count_unreached(
+        ctx,
+        Some(access),
+        poll,
+        if poll.is_paper_only() { &unknown::LABELS } else { &[] },
+    )
 }
 
-/// Whether any voter with a known owner is still awaiting delivery. Voters are read in pages,
-/// because the first page usually contains one.
-fn has_unreached_known_owner(
+fn count_unreached(
     ctx: &mut Context<'_>,
+    reader: Option<&CommunityAccess>,
     poll: &Poll,
-    buildings: Option<&[String]>,
-) -> Result<bool> {
-    let notices = DeliveryNotices::read(ctx, poll)?;
-    let mut after = i64::MIN;
-    loop {
-        let voters = unreached::page(ctx.conn, &poll.row.id, buildings, after, VOTERS_PER_PAGE)?;
-        let Some(last) = voters.last() else { return Ok(false) };
-        after = last.number;
-
-        for unit in voters.iter().map(to_address) {
-            if notices.posted_since(&unit).is_none()
-                && let Some(household) = holders::Household::find(ctx, poll, &unit)?
-                && household.load_expected_owners(ctx)?.check_known().is_ok()
-            {
-                return Ok(true);
-            }
+    skipped_names: &[&str],
+) -> Result<usize> {
+    let id = &poll.row.id;
+    let buildings = reader.and_then(CommunityAccess::allowed_buildings);
+    let skips_participants = match (poll.phase(), reader) {
+        (Phase::Open | Phase::Closed, Some(access)) => {
+            Insight::of(ctx, access, poll)?.sees_participation(poll)
         }
-    }
+        (phase, _) => phase >= Phase::Counted,
+    };
+    let scope = unreached::Scope { buildings, skips_participants, skipped_names };
+
+    // The console requests this count after most actions, so avoid checking every voter.
+    let quick_count = (buildings.is_none() && !poll.is_paper_only())
+        .then(|| unreached::count(ctx.conn, id))
+        .transpose()?;
+    let count = match quick_count {
+        Some(count) if count == 0 || !skips_participants => count,
+        _ => unreached::count_by_scan(ctx.conn, id, scope)?,
+    };
+
+    let notices = DeliveryNotices::read(ctx, poll)?;
+    let mut notified =
+        unreached::list_in_rooms(ctx.conn, id, scope, &notices.list_possible_rooms())?;
+    notified.retain(|voter| notices.posted_since(&to_address(voter)).is_some());
+    Ok(usize::try_from(count)?.saturating_sub(notified.len()))
 }
 
 fn to_address(voter: &VoterSummary) -> UnitAddress {
@@ -136,23 +116,6 @@ fn to_address(voter: &VoterSummary) -> UnitAddress {
         stair: voter.stair.clone(),
         room: voter.room.clone(),
     }
-}
-
-/// Marks the voters who need no slip any more, so that a list of open deliveries agrees with
-/// [`count_unreached_voters`].
-pub fn mark_served(ctx: &mut Context<'_>, poll: &Poll, slips: &mut [SlipSummary]) -> Result<()> {
-    let (Some(first), Some(last)) = (slips.first(), slips.last()) else { return Ok(()) };
-    let with_paper: HashSet<i64> =
-        slip_delivery::list_voters_with_paper(ctx.conn, &poll.row.id, first.number, last.number)?
-            .into_iter()
-            .collect();
-    let notices = DeliveryNotices::read(ctx, poll)?;
-
-    for slip in slips.iter_mut().filter(|slip| slip.state.needs_delivery()) {
-        slip.is_served_otherwise =
-            with_paper.contains(&slip.number) || notices.posted_since(&slip.unit).is_some();
-    }
-    Ok(())
 }
 
 fn list_uncertain_recipients(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashSet<i64>> {

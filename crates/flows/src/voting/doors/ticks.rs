@@ -9,18 +9,23 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::disclosure::Addendum;
+use yepiao_election::roll::UnitAddress;
 use yepiao_store::ids::PollId;
-use yepiao_store::voting::box_tick::{self, Tick, TickedStair};
-use yepiao_store::voting::paper;
+use yepiao_store::voting::box_tick::{self, Tick};
+use yepiao_store::voting::{home, voter};
 use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::audit::{self, Action};
+use crate::base::column;
+use crate::owners::rolls::unknown;
+use crate::voting::casting::insight::Insight;
 use crate::voting::disclosure::Scales;
 use crate::voting::doors::flats::{self, Flat};
+use crate::voting::opening;
 use crate::voting::paper::balance::{self, BoxState};
 use crate::voting::paper::{closing, seals};
 use crate::voting::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 text_enum! {
     pub enum TickStage { NoBoxes, BeforeVoting, Entering, BoxesOpened, BoxesEmptied }
@@ -51,57 +56,24 @@ pub fn find_stage(ctx: &mut Context<'_>, poll: &Poll) -> Result<TickStage> {
     })
 }
 
-/// Maps each ticked voter's number to the time at which the tick was entered.
-pub fn load(ctx: &mut Context<'_>, poll: &PollId) -> Result<HashMap<i64, Timestamp>> {
-    Ok(box_tick::list(ctx.conn, poll)?.into_iter().collect())
-}
-
 /// Whether a tick was entered during voting, and voting has ended. A box can be opened before the
 /// service is told, so whoever took an envelope out could otherwise remove its tick.
 pub fn is_locked(poll: &Poll, entered_at: Timestamp) -> bool {
     poll.phase() > Phase::Open && poll.ends_at().is_some_and(|end| entered_at < end)
 }
 
-/// The voters who were issued a paper ballot, by whether its envelope has been recorded.
-pub(crate) struct Envelopes {
-    pub(crate) outstanding: HashSet<i64>,
-    /// This includes rejected envelopes, unless the voter was issued another ballot afterwards.
-    pub(crate) recorded: HashSet<i64>,
-}
-
-impl Envelopes {
-    pub(crate) fn load(ctx: &mut Context<'_>, poll: &PollId) -> Result<Self> {
-        let mut latest: HashMap<i64, (Option<Timestamp>, Option<Timestamp>)> = HashMap::new();
-        for (number, issued_at, returned_at) in paper::list_times(ctx.conn, poll)? {
-            let (last_issue, last_return) = latest.entry(number).or_default();
-            *last_issue = issued_at.max(*last_issue);
-            *last_return = returned_at.max(*last_return);
-        }
-
-        let mut envelopes = Self { outstanding: HashSet::new(), recorded: HashSet::new() };
-        for (number, (last_issue, last_return)) in latest {
-            if last_return.is_some() && last_return >= last_issue {
-                envelopes.recorded.insert(number);
-            } else {
-                envelopes.outstanding.insert(number);
-            }
-        }
-        Ok(envelopes)
-    }
-}
-
 /// Returns the ticked voters for whom no envelope has been recorded.
 pub(crate) fn find_unmatched(ctx: &mut Context<'_>, poll: &PollId) -> Result<HashSet<i64>> {
-    let mut ticked: HashSet<i64> = load(ctx, poll)?.into_keys().collect();
-    if !ticked.is_empty() {
-        let recorded = Envelopes::load(ctx, poll)?.recorded;
-        ticked.retain(|number| !recorded.contains(number));
-    }
-    Ok(ticked)
+    Ok(home::list_ticked(ctx.conn, poll)?.into_iter().map(|voter| voter.number).collect())
 }
 
 /// Lists the main flat of each ticked voter for whom no envelope has been recorded.
-pub fn list_unmatched_flats(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Flat>> {
+pub fn list_unmatched_flats(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Vec<Flat>> {
+    Insight::of(ctx, access, poll)?.check_sees_details()?;
     let unmatched = find_unmatched(ctx, &poll.row.id)?;
     if unmatched.is_empty() {
         return Ok(Vec::new());
@@ -122,10 +94,6 @@ pub(crate) fn list_addenda(
     Ok(Vec::from_iter((count > 0).then_some(Addendum::TicksUnmatched { count })))
 }
 
-pub fn list_entered_stairs(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<TickedStair>> {
-    Ok(box_tick::list_stairs(ctx.conn, &poll.row.id)?)
-}
-
 /// Changes to one stairwell's ticks. Each box has its own list, so other ticks stay as they are.
 pub struct TickEntry {
     pub building: String,
@@ -135,7 +103,6 @@ pub struct TickEntry {
     pub untick: BTreeSet<i64>,
 }
 
-/// Applies the changes and marks the stairwell as entered.
 pub fn enter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -149,10 +116,9 @@ pub fn enter(
         return Err(Refusal::OtherBuilding.into());
     }
     polls::check_no_conflict(ctx, poll, &access.caller().account)?;
-    check_voters(ctx, poll, &entry)?;
+    let ticks = load_ticks(ctx, poll, &entry)?;
 
     let id = &poll.row.id;
-    let ticks = load(ctx, id)?;
     let mut entry_times = entry.untick.iter().filter_map(|number| ticks.get(number));
     if entry_times.any(|entered_at| is_locked(poll, *entered_at)) {
         return Err(Refusal::TickLocked.into());
@@ -177,35 +143,39 @@ pub fn enter(
         ("ticked", added.len().into()),
         ("unticked", removed.into()),
     ];
-    audit::record_in_community(ctx, access, Action::TicksEntered, id, &details)?;
-
-    let stair = TickedStair {
-        poll_id: id.clone(),
-        building: entry.building,
-        stair: entry.stair,
-        first_entered_at: now,
-        last_entered_at: now,
-    };
-    Ok(box_tick::save_stair(ctx.conn, &stair)?)
+    audit::record_in_community(ctx, access, Action::TicksEntered, id, &details)
 }
 
-/// Checks that every voter in the entry has a flat in its stairwell, and is named only once.
-fn check_voters(ctx: &mut Context<'_>, poll: &Poll, entry: &TickEntry) -> Result<()> {
-    let voters: BTreeSet<i64> = flats::list(ctx, &poll.row.id)?
-        .into_iter()
-        .filter(|flat| flat.unit.building == entry.building && flat.unit.stair == entry.stair)
-        .map(|flat| flat.number)
-        .collect();
-    if voters.is_empty() {
-        return Err(Error::NotFound);
+/// Returns when each of the entry's voters was ticked. Each must have a flat in its stairwell, and
+/// be named only once.
+fn load_ticks(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    entry: &TickEntry,
+) -> Result<HashMap<i64, Timestamp>> {
+    let id = &poll.row.id;
+    let refuse = |field| Refusal::Field { field, reason: FieldError::Unknown };
+    if !entry.untick.is_disjoint(&entry.tick) {
+        return Err(refuse("untick").into());
     }
 
-    let refuse = |field| Err(Refusal::Field { field, reason: FieldError::Unknown }.into());
-    if !entry.tick.is_subset(&voters) {
-        return refuse("tick");
+    let mut ticks = HashMap::new();
+    for (field, numbers) in [("tick", &entry.tick), ("untick", &entry.untick)] {
+        for &number in numbers {
+            let voter = voter::by_number(ctx.conn, id, number)?.ok_or(refuse(field))?;
+            let others: Vec<UnitAddress> =
+                column::from_json("poll_voters.other_units", &voter.other_units)?;
+            let mut units = others.into_iter().chain([opening::to_address(&voter)]);
+            if !units.any(|unit| unit.building == entry.building && unit.stair == entry.stair) {
+                return Err(refuse(field).into());
+            }
+            // Nobody could have been given this flat's ballot.
+            if entry.tick.contains(&number) && unknown::LABELS.contains(&voter.masked_name.as_str())
+            {
+                return Err(Refusal::OwnerUnknown.into());
+            }
+            ticks.extend(box_tick::find(ctx.conn, id, number)?.map(|at| (number, at)));
+        }
     }
-    if !entry.untick.is_subset(&voters) || !entry.untick.is_disjoint(&entry.tick) {
-        return refuse("untick");
-    }
-    Ok(())
+    Ok(ticks)
 }

@@ -72,10 +72,9 @@ impl DeliveryNotices {
     /// Whether delivery to this household failed (by SMS or at the last visit) and no notice lists
     /// the flat yet.
     pub fn needs_notice(&self, household: &Household) -> bool {
-        let visit_failed = household
-            .visits
-            .last()
-            .is_some_and(|visit| matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused));
+        let visit_failed = household.visits.last().is_some_and(|visit| {
+            matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused | Outcome::Away)
+        });
         let delivery_failed =
             household.state == State::NotSent || household.state == State::Waiting && visit_failed;
         delivery_failed

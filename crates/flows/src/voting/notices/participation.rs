@@ -21,6 +21,21 @@ pub(super) fn is_needed(ctx: &Context<'_>, poll: &Poll, kind: Kind) -> bool {
     kind == Kind::Result && (poll.is_paper_only() || !warns_by_sms || !ctx.has_public_address)
 }
 
+/// Tells owners in a draft meeting notice what staff will see during voting.
+pub(super) fn announce_visibility(poll: &Poll, draft: &mut Notice) {
+    if draft.kind == Kind::Meeting
+        && poll.shows_participation()
+        && let Some(part) = draft.parts.iter_mut().find(|part| part.part == Part::PlaceAndWay)
+    {
+        part.text.push_str("工作人员能看到您家投没投");
+        part.text.push_str(if poll.has_signed_ballots() {
+            "。"
+        } else {
+            "，名单上没有您的选择。"
+        });
+    }
+}
+
 pub(super) fn add_to_notice(text: &mut Notice) {
     for part in &mut text.parts {
         if part.part == Part::Annexes {

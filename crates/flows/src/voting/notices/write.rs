@@ -120,6 +120,7 @@ pub fn create(
     copy_voting_place(ctx, poll, &known, &mut text)?;
     scope::add_to_notice(&mut text, &poll.scope);
     check_offer::add_to_notice(ctx, poll, &mut text)?;
+    super::participation::announce_visibility(poll, &mut text);
     super::credential_maker::refresh(ctx, poll, &mut text)?;
     super::staff_list::add_to_notice(ctx, poll, &mut text)?;
     super::roll_notes::add_to_notice(ctx, poll, &mut text)?;

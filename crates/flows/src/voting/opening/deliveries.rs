@@ -21,9 +21,10 @@ use yepiao_store::{StoreError, TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles;
+use crate::owners::rolls;
 use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::opening::slips;
-use crate::voting::polls::{self, Poll};
+use crate::voting::polls::{self, LockedPoll, Poll};
 use crate::{CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result};
 
 /// How far the deliverer's clock may be ahead of the server's.
@@ -33,6 +34,7 @@ const BATCH_SIZE: i64 = 1000;
 /// Maximum number of records for one voter. There is a limit because identifying the voter reads
 /// all of them in one request.
 const MAX_RECORDS_PER_VOTER: usize = 50;
+const MAX_VOTERS_PER_REQUEST: usize = 200;
 
 /// A delivery to be recorded.
 pub struct DeliveryReport {
@@ -63,20 +65,65 @@ pub fn record_delivery(
         return Err(Refusal::OtherBuilding.into());
     }
 
-    let caller_id = &access.caller().account;
-    polls::check_no_conflict(ctx, poll, caller_id)?;
-    let handed_by = report.delivered_by.unwrap_or_else(|| caller_id.clone());
-    if handed_by != *caller_id {
-        check_may_deliver(ctx, access, &handed_by)?;
-        polls::check_no_conflict(ctx, poll, &handed_by)?;
-    }
-
+    let handed_by = find_deliverer(ctx, access, poll, report.delivered_by)?;
     let at = report.at.unwrap_or(ctx.now);
     if at < slip.issued_at || at > ctx.now + MAX_CLOCK_SKEW {
         return Err(Refusal::Field { field: "at", reason: FieldError::Unknown }.into());
     }
 
     Ok((save_delivery(ctx, access, slip, report.method, handed_by, at)?, voter))
+}
+
+/// Records that these voters have just received their slips. It skips those who have no printed slip
+/// that is still to be delivered, so that a stale list records nothing twice.
+pub fn record_for_voters(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &LockedPoll,
+    numbers: &[i64],
+    method: DeliveryMethod,
+    delivered_by: Option<AccountId>,
+) -> Result<Vec<Delivery>> {
+    poll.check_uses_slips()?;
+    check_delivery_phase(poll)?;
+    let refuse = |reason| Refusal::Field { field: "voters", reason };
+    if numbers.is_empty() || numbers.len() > MAX_VOTERS_PER_REQUEST {
+        return Err(
+            refuse(if numbers.is_empty() { FieldError::Empty } else { FieldError::Large }).into()
+        );
+    }
+    let handed_by = find_deliverer(ctx, access, poll, delivered_by)?;
+
+    let mut recorded = Vec::new();
+    for &number in numbers {
+        let summary =
+            find_by_voter(ctx, access, poll, number)?.ok_or(refuse(FieldError::Unknown))?;
+        let mut slips = slip::list_by_voter(ctx.conn, &poll.row.id, number)?.into_iter();
+        if summary.state == State::Waiting
+            && let Some(slip) = slips.find(|slip| slip.void_at.is_none())
+        {
+            recorded.push(save_delivery(ctx, access, slip, method, handed_by.clone(), ctx.now)?);
+        }
+    }
+    Ok(recorded)
+}
+
+/// Checks the caller and the person who made a delivery, who is the caller by default.
+fn find_deliverer(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    named: Option<AccountId>,
+) -> Result<AccountId> {
+    let caller = &access.caller().account;
+    polls::check_no_conflict(ctx, poll, caller)?;
+
+    let deliverer = named.unwrap_or_else(|| caller.clone());
+    if deliverer != *caller {
+        check_may_deliver(ctx, access, &deliverer)?;
+        polls::check_no_conflict(ctx, poll, &deliverer)?;
+    }
+    Ok(deliverer)
 }
 
 /// Stores the delivery of a slip. The caller must already have checked the poll's state, the people
@@ -267,21 +314,13 @@ impl SlipBatch {
 
         let VoterSummary { number, area, building, stair, room, masked_name: name, .. } = voter;
         let unit = UnitAddress { building, stair, room };
-        SlipSummary {
-            number,
-            area,
-            unit,
-            name,
-            state,
-            is_served_otherwise: false,
-            records: records.collect(),
-        }
+        SlipSummary { number, area, unit, name, state, records: records.collect() }
     }
 }
 
 /// Calls `f` with each voter of a poll and the state of their slip, in the order of the roll. A
 /// canvasser sees only the voters in their assigned buildings.
-pub(crate) fn for_each_voter(
+fn for_each_voter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &PollId,
@@ -397,9 +436,6 @@ pub struct SlipSummary {
     /// The masked name: `王**`.
     pub name: String,
     pub state: State,
-    /// Whether a paper ballot or a public notice has taken the slip's place. Only the register's
-    /// `mark_served` sets it.
-    pub is_served_otherwise: bool,
     /// All delivery records, oldest first.
     pub records: Vec<DeliveryRecord>,
 }
@@ -417,31 +453,8 @@ impl SlipSummary {
 pub struct Filter<'a> {
     /// Selects only the voters in this building. Any spelling of its name is accepted.
     pub building: Option<&'a str>,
-    /// Selects only the voters in this stairwell.
+    /// Selects only the voters in this stairwell of that building.
     pub stair: Option<&'a str>,
-    /// Whether to select only the slips that have not been delivered yet.
-    pub waiting: bool,
-}
-
-impl Filter<'_> {
-    fn selects_all(self, access: &CommunityAccess) -> bool {
-        self.building.is_none()
-            && self.stair.is_none()
-            && !self.waiting
-            && access.allowed_buildings().is_none()
-    }
-}
-
-/// Returns the total number of voters in [`list`], if it is known without loading them.
-pub fn find_total(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-    filter: Filter<'_>,
-) -> Result<Option<i64>> {
-    Ok(voter::find_voter_list(ctx.conn, &poll.row.id)?
-        .filter(|_| filter.selects_all(access))
-        .map(|list| list.people))
 }
 
 /// Returns a voter's slip with its delivery records. Returns `None` if the caller is a canvasser
@@ -468,51 +481,40 @@ pub(crate) fn find_by_voter(
 
 /// Returns a page of voters with their slips and delivery records, in the order of the roll,
 /// starting after the given voter number. A canvasser sees only their assigned buildings.
-pub fn list(
+pub(crate) fn list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
     filter: Filter<'_>,
-    mut after: i64,
+    after: i64,
     limit: i64,
 ) -> Result<Vec<SlipSummary>> {
     let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 
-    let address = UnitAddress {
-        building: filter.building.unwrap_or_default().to_owned(),
-        stair: filter.stair.unwrap_or_default().to_owned(),
-        room: String::new(),
-    };
-    let UnitAddress { building, stair, .. } =
-        crate::owners::rolls::normalize_address(ctx, access.community(), &address)?;
-    let matches_filter = |voter: &VoterSummary| {
-        (filter.building.is_none() || voter.building == building)
-            && (filter.stair.is_none() || voter.stair == stair)
-            && access.may_work_in(&voter.building)
-    };
-
-    let batch_size = if filter.selects_all(access) { limit } else { BATCH_SIZE };
-    let max = usize::try_from(limit).unwrap_or_default();
-    let mut summaries = Vec::new();
-    loop {
-        let voters = voter::summaries(ctx.conn, id, after, batch_size)?;
-        let Some(last) = voters.last() else { return Ok(summaries) };
-        after = last.number;
-
-        let voters: Vec<VoterSummary> =
-            voters.into_iter().filter(|voter| matches_filter(voter)).collect();
-        let (Some(first), Some(last)) = (voters.first(), voters.last()) else { continue };
-
-        let mut batch = SlipBatch::load(ctx, id, first.number, last.number)?;
-        for voter in voters {
-            let state = batch.state(voter.number);
-            if !filter.waiting || state == State::Waiting {
-                summaries.push(batch.summary(voter, state));
-            }
-            if summaries.len() >= max {
-                return Ok(summaries);
-            }
+    let voters = match (filter.building, access.allowed_buildings()) {
+        (None, None) => voter::summaries(ctx.conn, id, after, limit)?,
+        (None, Some(buildings)) => {
+            voter::summaries_in(ctx.conn, id, buildings, None, after, limit)?
         }
-    }
+        (Some(building), _) => {
+            let stair = filter.stair.unwrap_or_default().to_owned();
+            let typed = UnitAddress { building: building.to_owned(), stair, room: String::new() };
+            let address = rolls::normalize_address(ctx, access.community(), &typed)?;
+            if !access.may_work_in(&address.building) {
+                return Ok(Vec::new());
+            }
+            let stair = filter.stair.map(|_| address.stair.as_str());
+            let buildings = std::slice::from_ref(&address.building);
+            voter::summaries_in(ctx.conn, id, buildings, stair, after, limit)?
+        }
+    };
+
+    let (Some(first), Some(last)) = (voters.first(), voters.last()) else { return Ok(Vec::new()) };
+    let mut batch = SlipBatch::load(ctx, id, first.number, last.number)?;
+    let to_summary = |voter: VoterSummary| {
+        let state = batch.state(voter.number);
+        batch.summary(voter, state)
+    };
+    Ok(voters.into_iter().map(to_summary).collect())
 }

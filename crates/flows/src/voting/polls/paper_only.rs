@@ -60,10 +60,16 @@ impl Poll {
         })
     }
 
+    /// Whether staff see which homes have taken part. Earlier versions promised owners otherwise.
+    pub fn shows_participation(&self) -> bool {
+        self.course.announced().is_none() || self.meaning.shows_participation
+    }
+
     /// Stores what the package is about to say, because the convener and the place's law can still
     /// be corrected afterwards.
     pub(super) fn fix_ballot_kind(&mut self) -> Result<()> {
         self.meaning.posts_choices = Some(self.posts_choices());
+        self.meaning.shows_participation = self.shows_participation();
         self.row.meaning = column::to_json("polls.meaning", &self.meaning)?;
         Ok(())
     }
@@ -84,7 +90,7 @@ impl Poll {
         }
 
         package.paper_only = Some(self.is_paper_only());
-        package.participation_visible = Some(false);
+        package.participation_visible = Some(self.shows_participation());
         package.ballot = Some(match self.ballot() {
             BallotKind::Secret => Secrecy::Secret,
             BallotKind::Signed if self.posts_choices() => Secrecy::Posted,

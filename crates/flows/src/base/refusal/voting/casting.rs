@@ -303,6 +303,22 @@ refusal_table! {
             "This number is wrong or has expired. Check it, or ask the owner to reload the page for a new one"
         ]
     ),
+    ParticipationHidden => (
+        403,
+        "participation_hidden",
+        [
+            "您在这次表决中需要回避，只能看全小区的参加人数",
+            "You have a conflict of interest in this poll, so you can see only its total turnout"
+        ]
+    ),
+    NoCallDue => (
+        409,
+        "no_call_due",
+        [
+            "这一户现在不用打电话，所以不显示号码。请刷新名单",
+            "This home does not need a call now, so its number is not shown. Reload the list"
+        ]
+    ),
     /// The flat and name in the request are not on the newest roll.
     CheckNotOnRoll => (
         409,
