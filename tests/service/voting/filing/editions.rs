@@ -3,9 +3,9 @@
 use yepiao::crypto::hash::Digest;
 use yepiao::election::weight::SquareMetres;
 
-use crate::builders::notices::begun;
+use crate::builders::notices::{begun, filled};
 use crate::builders::papers::{tally, weight};
-use crate::builders::{Desk, agenda, read_sheet, roll};
+use crate::builders::{BOARDS, Desk, agenda, read_sheet, request_freeze, roll};
 use crate::prelude::*;
 use crate::support::assertions::assert_contains;
 use crate::support::exports::unzip;
@@ -104,7 +104,27 @@ fn the_meeting_notice_says_who_sees_the_exact_areas(server: &Server) {
     assert_contains(&draft["parts"].to_string(), &["负责计票和监督的人能看到精确的面积合计"]);
 }
 
+fn minutes_signed_on_the_day_of_the_result_are_still_true_when_they_are_filed(server: &Server) {
+    const LATER_OBJECTIONS: &str = "此后的异议和答复，见备案材料里的《异议和答复》";
+    let (desk, _) = count_poll(server);
+    let open = &desk.open;
+    open.step("publish-result").ok(200);
+    assert_contains(&read_sheet(open, "minutes"), &["按规则期满为止", LATER_OBJECTIONS]);
+
+    let chair = &open.poll.chair;
+    let (notice, draft) = begun(chair, &open.poll.path, &json!({ "kind": "result" }));
+    chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
+    request_freeze(chair, &notice, "\"2\"").ok(200);
+    open.poll.post_on_boards(&notice);
+    assert_contains(&read_sheet(open, "minutes"), &["按规则到 ", LATER_OBJECTIONS]);
+
+    open.poll.step("make-final", &json!({ "override_reason": "急着签约" }));
+    let minutes = read_sheet(open, "minutes");
+    assert!(!minutes.contains("按规则到 ") && !minutes.contains(LATER_OBJECTIONS), "{minutes}");
+}
+
 stories!(
+    minutes_signed_on_the_day_of_the_result_are_still_true_when_they_are_filed,
     the_meeting_notice_says_who_sees_the_exact_areas,
     members_and_tellers_get_neither_the_summary_nor_the_bundle,
     only_the_summary_has_exact_areas_and_it_is_marked_not_for_posting,

@@ -3,7 +3,7 @@
 use yepiao_api::render::print::count_sheet::{ISSUED_NOTE, describe_method};
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::MANDATE_KIND_LABELS;
-use yepiao_assembly::course::{LegalPeriod, PeriodDates};
+use yepiao_assembly::course::{LegalPeriod, PeriodDates, Phase};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::disclosure::Returned;
@@ -48,6 +48,18 @@ fn list_display_periods(source: &SheetContext<'_>) -> Vec<String> {
     Vec::from_iter((!periods.is_empty()).then(|| format!("按规则应有的{periods}")))
 }
 
+/// Says when a running period is due to end. Minutes are often signed on the day of the result and
+/// filed after its display, so this must still be true by then.
+fn describe_due_end(source: &SheetContext<'_>, period: LegalPeriod) -> Cell {
+    let dates = source.poll.timetable().into_iter().find(|dates| dates.period == period);
+    let end = dates.and_then(|dates| dates.ends.ok()).filter(|_| !source.poll.lacks_photos(period));
+
+    Cell::Text(end.map_or_else(
+        || "从公告贴好时算起，按规则期满为止".to_owned(),
+        |(_, end)| format!("按规则到 {}", source.format_time(Timestamp::from_millis(end))),
+    ))
+}
+
 /// Adds a table of when each period really began and ended.
 fn add_actual_periods(
     ctx: &mut Context<'_>,
@@ -57,7 +69,7 @@ fn add_actual_periods(
     let nomination = periods::find_nomination(ctx, source.poll)?;
     let mut rows = Vec::new();
     for actual in periods::list(ctx, source.poll)? {
-        let end = actual.ended.map_or_else(|| Cell::text("还没有结束"), Cell::Time);
+        let end = actual.ended.map_or_else(|| describe_due_end(source, actual.period), Cell::Time);
         rows.push(vec![Cell::Label(actual.period.names()), Cell::Time(actual.began), end]);
 
         if actual.period == LegalPeriod::Roll
@@ -213,8 +225,13 @@ pub(super) fn build_minutes_report(
     report.add_heading("五、异议和其他");
     let total = objections::page(ctx, poll, None, 0, i64::MAX)?.len();
     let unanswered = polls::count_open_objections(ctx, poll)?;
+    let later = if poll.phase() < Phase::Final {
+        "此后的异议和答复，见备案材料里的《异议和答复》。"
+    } else {
+        ""
+    };
     report.add_text(format!(
-        "到 {}，收到异议 {total} 条，未答复 {unanswered} 条。\n{}",
+        "到 {}，收到异议 {total} 条，未答复 {unanswered} 条。{later}\n{}",
         source.format_time(ctx.now),
         minutes.remarks
     ));
