@@ -5,6 +5,7 @@ use crate::builders::notices::begun;
 use crate::builders::{read_sheet, verify_record};
 use crate::prelude::*;
 use crate::support::assertions::assert_order;
+use crate::support::exports::unzip;
 
 const NOTE: &str = "没有计入：1 人";
 const FIGURE: &str = "没有交回：1 人";
@@ -37,6 +38,11 @@ fn the_winners_come_before_a_withdrawn_candidate_and_a_harmless_slip(server: &Se
     for text in [&poster, &notice, &summary, &minutes] {
         assert_eq!([NOTE, FIGURE].map(|line| text.matches(line).count()), [1, 1], "{text}");
     }
+
+    let bundle = unzip(open.poll.chair.get(&format!("{}/filing/bundle", open.poll.path)).bytes);
+    let workbook = unzip(bundle["03-表决结果汇总表.xlsx"].clone());
+    let cells: String = workbook.values().map(|part| String::from_utf8_lossy(part)).collect();
+    assert_order(&cells, &["丁一（本人已退出）", "王二（未当选）", "赵七（当选"]);
 
     assert_eq!(server.get(&open.path("result")).ok(200).get("headline_warning"), None);
     assert_eq!(verify_record(&open)["level"], "note");

@@ -92,40 +92,31 @@ fn format_verdict(item: &ItemTotals) -> String {
     }
 }
 
-/// Returns the answers in the published order. The spreadsheet uses this order.
-fn list_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
-    let to_name_cell = |name: &str| {
-        if item.kind == ItemKind::Matter {
-            label_cell(ANSWER_LABELS, name)
-        } else {
-            Cell::text(name)
+/// Names an answer. A candidate or an offer is labelled with its outcome.
+fn label_answer(result: &ResultFigures, item: &ItemTotals, position: usize, name: &str) -> Cell {
+    match item.kind {
+        ItemKind::Matter => label_cell(ANSWER_LABELS, name),
+        ItemKind::Choice => Cell::Text(format!("{name}{}", offer_label(item, position))),
+        ItemKind::Committee => {
+            Cell::Text(format!("{name}（{}）", result.label_candidate(item, position)))
         }
-    };
-    item.options.iter().map(|answer| (to_name_cell(&answer.name), answer)).collect()
+    }
 }
 
-/// Returns the answers in print order. Candidates are sorted by rank and labelled with the seat
-/// that they won.
+/// Returns the answers in the published order. The spreadsheet uses this order.
+fn list_answers<'i>(result: &ResultFigures, item: &'i ItemTotals) -> Vec<(Cell, &'i OptionVotes)> {
+    let answers = item.options.iter().enumerate();
+    answers.map(|(i, answer)| (label_answer(result, item, i, &answer.name), answer)).collect()
+}
+
+/// Returns the answers in print order, in which candidates are sorted by rank.
 fn rank_answers<'i>(result: &ResultFigures, item: &'i ItemTotals) -> Vec<(Cell, &'i OptionVotes)> {
-    if item.kind == ItemKind::Choice {
-        let answers = item.options.iter().enumerate();
-        return answers
-            .map(|(i, answer)| {
-                (Cell::Text(format!("{}{}", answer.name, offer_label(item, i))), answer)
-            })
-            .collect();
-    }
-    if item.kind == ItemKind::Matter {
-        return list_answers(item);
+    if item.kind != ItemKind::Committee {
+        return list_answers(result, item);
     }
 
-    item.rank_candidates()
-        .into_iter()
-        .map(|(i, answer)| {
-            let label = result.label_candidate(item, i);
-            (Cell::Text(format!("{}（{label}）", answer.name)), answer)
-        })
-        .collect()
+    let answers = item.rank_candidates().into_iter();
+    answers.map(|(i, answer)| (label_answer(result, item, i, &answer.name), answer)).collect()
 }
 
 /// Builds an item's table rows. Paper and online votes are added up, because a small subtotal could
@@ -210,7 +201,7 @@ pub(super) fn build_summary_report(
     let attached_lines = add_remarks(&mut report, &result);
 
     for (number, item) in (1_u32..).zip(&figures.items) {
-        let rows = build_item_rows(item, list_answers(item), label, entitled);
+        let rows = build_item_rows(item, list_answers(&result, item), label, entitled);
         let sentences = item.sort_sentences();
         all_rows
             .extend(rows.iter().map(|row| [&[Cell::text(&item.title)], row.as_slice()].concat()));
