@@ -147,6 +147,13 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
 
     community.answer(&list, &pass, &json!({ "withdraw": true })).problem(409, "list_ended");
     community.enter(&canvasser, &list, &at_the_door).ok(200);
+
+    // This was signed in time, but stayed on the canvasser's phone until the totals were signed.
+    let mut unsent = at_the_door.clone();
+    unsent["id"] = json!("ab".repeat(16));
+    let refusal = community.enter(&canvasser, &list, &unsent).problem(409, "list_ended");
+    assert!(refusal.to_string().contains("提前结束"), "{refusal}");
+
     let entry = server.get(&community.public("board")).ok(200)["items"][0]["id"]
         .as_str()
         .unwrap()

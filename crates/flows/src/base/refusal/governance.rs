@@ -332,8 +332,8 @@ refusal_table! {
         409,
         "list_ended",
         [
-            "已经截止，截止以后的答复不能登记",
-            "The deadline has passed, and late responses cannot be entered"
+            "已经截止或者提前结束，不能再登记答复",
+            "The deadline has passed or the consultation ended early, so this cannot be entered"
         ]
     ),
     /// The deadline has not passed, and some owners have not responded yet.
