@@ -67,6 +67,8 @@ fn the_community_page_lists_polls_and_notices_newest_first(server: &Server) {
         (text(&lines[2]["poll"]), &lines[3]["corrected"]),
         (stage.id.as_str(), &json!(true))
     );
+    let corrections: Vec<bool> = lines.iter().map(|line| line["correction"] == true).collect();
+    assert_eq!(corrections, [true, false, false, false]);
     assert!(text(&lines[2]["title"]).contains("筹备组"));
     assert_eq!(
         server.get(&format!("{public}/board?kind=contract")).ok(200)["items"],

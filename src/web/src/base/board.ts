@@ -38,6 +38,7 @@ export const tagResult = ({ kind }: BoardItem): Bilingual =>
     : bilingual('系统汇总', 'Totalled by the service');
 export const MANUAL_RESULT = bilingual('工作人员填写', 'Entered by staff');
 export const CORRECTED = bilingual('已有更正', 'Corrected');
+export const CORRECTION = bilingual('更正版', 'Corrected version');
 export const OVER_APPROVED_AMOUNT = bilingual('超出表决金额', 'Over the approved amount');
 
 /** Appends the poll's title, because notices from different polls often have the same title. */

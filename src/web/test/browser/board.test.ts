@@ -102,6 +102,7 @@ test('owners see published accounts, and a file with personal data can be replac
 
   await page.goto(`${program.url}/desk#/c/${estate.community}/board`);
   await page.getByText('已有更正').waitFor();
+  await expect(page.getByText('更正版')).toHaveCount(1);
   await inspect(page, 'board');
   await page.getByRole('link', { name: '发公告' }).click();
   await page.getByLabel('类别').selectOption('accounts');

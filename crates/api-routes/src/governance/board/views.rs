@@ -109,6 +109,10 @@ pub(super) struct BoardFeedItem {
     posted_at: Rfc3339,
     /// Whether a later correction replaces this item.
     corrected: bool,
+    /// Present and true if this entry corrects an earlier one, which often has the same title.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    correction: bool,
     /// Who wrote the entry. Missing for a poll's notice.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -142,6 +146,7 @@ impl From<FeedItem> for BoardFeedItem {
 
         let origin = if let FeedSource::Entry(row) = &source { Some(row.origin) } else { None };
         let typed_result = matches!(&source, FeedSource::Entry(row) if row.resembles_result());
+        let correction = matches!(&source, FeedSource::Entry(row) if row.corrects.is_some());
         let (id, poll, state, digest) = match source {
             FeedSource::Entry(row) => (Some(row.id), None, row.state, row.digest),
             FeedSource::Notice { digest, poll } => (None, poll, EntryState::Posted, digest),
@@ -160,6 +165,7 @@ impl From<FeedItem> for BoardFeedItem {
             digest,
             posted_at,
             corrected: is_corrected,
+            correction,
             origin,
             relayed_by,
             typed_result,

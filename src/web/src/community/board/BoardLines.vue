@@ -4,6 +4,7 @@ import { ChevronRight } from 'lucide';
 import {
   OVER_APPROVED_AMOUNT,
   CORRECTED,
+  CORRECTION,
   KINDS,
   getItemTitle,
   pollNoticeUrl,
@@ -44,6 +45,7 @@ const isOfCancelledPoll = ({ poll }: BoardItem): boolean =>
         <RelayedTag :by="line.relayed_by" />{{ ' ' }}
         <span v-if="line.above_vote" class="tag warn">{{ t(OVER_APPROVED_AMOUNT) }}</span>{{ ' ' }}
         <span v-if="isOfCancelledPoll(line)" class="tag warn">{{ t(CANCELLED) }}</span>{{ ' ' }}
+        <span v-if="line.correction" class="tag">{{ t(CORRECTION) }}</span>{{ ' ' }}
         <span v-if="line.corrected" class="tag warn">{{ t(CORRECTED) }}</span>
       </span>
     </span>

@@ -5,6 +5,7 @@ import { computed } from 'vue';
 import {
   OVER_APPROVED_AMOUNT,
   CORRECTED,
+  CORRECTION,
   KINDS,
   getItemTitle,
   pollNoticeUrl,
@@ -94,6 +95,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
               <span v-if="entry.state === 'taken_down' && entry.title" class="tag apart">{{ t(TAKEN_DOWN) }}</span>
               <span v-if="entry.state === 'files_taken_down'" class="tag apart">{{ t(TEXTS.filesTakenDown) }}</span>
               <span v-if="entry.above_vote" class="tag warn apart">{{ t(OVER_APPROVED_AMOUNT) }}</span>
+              <span v-if="entry.correction" class="tag apart">{{ t(CORRECTION) }}</span>
               <span v-if="entry.corrected" class="tag warn apart">{{ t(CORRECTED) }}</span>
             </div>
             <small class="apart keep">{{ t(day(entry.posted_at)) }}</small>
