@@ -102,6 +102,11 @@ struct RunningTurnout {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     estimate: Option<TurnoutEstimate>,
+    /// Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
+    /// and for staff with a conflict of interest.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    area_is_rounded: bool,
 }
 
 /// A consultation that is under way.
@@ -151,11 +156,12 @@ impl From<tasks::RunningPoll> for RunningPoll {
             stages: poll.stage_count,
             tag: poll.tag.into(),
             note: poll.note.into(),
-            turnout: poll.turnout.map(|(turnout, needed, estimate)| RunningTurnout {
-                took_part: turnout.took_part.into(),
-                entitled: turnout.entitled.into(),
-                needed: needed.into(),
-                estimate: estimate.as_ref().map(TurnoutEstimate::from),
+            turnout: poll.turnout.map(|progress| RunningTurnout {
+                took_part: progress.turnout.took_part.into(),
+                entitled: progress.turnout.entitled.into(),
+                needed: progress.required_turnout.into(),
+                estimate: progress.estimate.as_ref().map(TurnoutEstimate::from),
+                area_is_rounded: progress.is_area_rounded,
             }),
         }
     }

@@ -49,16 +49,21 @@ pub struct UpcomingStep {
     pub roll_version: Option<RollId>,
 }
 
+#[derive(Debug)]
+pub struct VotingProgress {
+    /// The turnout so far.
+    pub turnout: Turnout,
+    /// The minimum turnout, by people and by area, that makes the vote valid.
+    pub required_turnout: Weight,
+    pub estimate: Option<Estimate>,
+    /// Whether the areas that took part are rounded down, because the caller may not see every home.
+    pub is_area_rounded: bool,
+}
+
 /// The work that remains to be done before the poll moves to its next state automatically.
 #[derive(Debug)]
 pub enum PhaseProgress {
-    Voting {
-        /// The turnout so far.
-        turnout: Turnout,
-        /// The minimum turnout, by people and by area, that makes the vote valid.
-        required_turnout: Weight,
-        estimate: Option<Estimate>,
-    },
+    Voting(VotingProgress),
     /// Voting has ended, but the count is not complete.
     Counting {
         /// Whether the paper ballots still have to be counted, or their sheet still has to be
@@ -208,8 +213,12 @@ pub(crate) fn load_phase_progress(
 
     let insight = Insight::of(ctx, access, poll)?;
     let (turnout, estimate) = turnout::total_for(ctx, poll, insight)?;
-    let required_turnout = least_participation(turnout.entitled);
-    Ok(Some(PhaseProgress::Voting { turnout, required_turnout, estimate }))
+    Ok(Some(PhaseProgress::Voting(VotingProgress {
+        turnout,
+        required_turnout: least_participation(turnout.entitled),
+        estimate,
+        is_area_rounded: insight != Insight::AllHomes,
+    })))
 }
 
 /// Returns the progress of counting, or `None` in any other phase.

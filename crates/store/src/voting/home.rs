@@ -1,7 +1,7 @@
 //! How far each voter has got, and the sums of that for a poll and its stairwells.
 
 use diesel::dsl::sql;
-use diesel::sql_types::{BigInt, Bool, Nullable};
+use diesel::sql_types::{BigInt, Bool, Nullable, Text};
 
 use crate::base::prelude::*;
 use crate::base::schema::poll_voters;
@@ -29,15 +29,20 @@ const TICKED_AT_SQL: &str = "(
     WHERE tick.poll_id = poll_voters.poll_id AND tick.number = poll_voters.number
 )";
 const IS_DELIVERED_SQL: &str = concat!(
-    "(EXISTS (
+    "(CASE WHEN EXISTS (
     SELECT 1 FROM slips slip
     WHERE slip.poll_id = poll_voters.poll_id AND slip.number = poll_voters.number AND slip.void_at IS NULL AND ",
     slip_delivery::is_delivered_sql!(),
-    ") OR EXISTS (
+    ") THEN TRUE ELSE EXISTS (
     SELECT 1 FROM papers paper
     WHERE paper.poll_id = poll_voters.poll_id AND paper.number = poll_voters.number AND paper.handed_at IS NOT NULL
-))"
+) END)"
 );
+
+/// `CASE` keeps SQLite from looking for the envelopes of voters without a tick.
+fn is_ticked_without_envelope() -> String {
+    format!("(CASE WHEN {TICKED_AT_SQL} IS NULL THEN FALSE ELSE NOT {HAS_ENVELOPE_SQL} END)")
+}
 
 /// Sums a value over the voters who meet a condition.
 fn sum_if(condition: &str, value: &str) -> diesel::expression::SqlLiteral<BigInt> {
@@ -91,7 +96,7 @@ pub struct Ticked {
 pub fn list_ticked(conn: &mut Connection, poll: &PollId) -> Result<Vec<Ticked>> {
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
-        .filter(sql::<Bool>(&format!("{TICKED_AT_SQL} IS NOT NULL AND NOT {HAS_ENVELOPE_SQL}")));
+        .filter(sql::<Bool>(&is_ticked_without_envelope()));
     let columns = (
         poll_voters::number,
         poll_voters::building,
@@ -114,9 +119,9 @@ pub struct BoxTotals {
 pub fn sum_boxes(conn: &mut Connection, poll: &PollId) -> Result<BoxTotals> {
     let is_listed =
         sql::<Bool>("poll_voters.number IN (SELECT number FROM papers WHERE poll_id = ")
-            .bind::<diesel::sql_types::Text, _>(poll.as_str())
+            .bind::<Text, _>(poll.as_str())
             .sql(" AND number IS NOT NULL UNION SELECT number FROM box_ticks WHERE poll_id = ")
-            .bind::<diesel::sql_types::Text, _>(poll.as_str())
+            .bind::<Text, _>(poll.as_str())
             .sql(")");
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
@@ -132,35 +137,30 @@ pub fn sum_boxes(conn: &mut Connection, poll: &PollId) -> Result<BoxTotals> {
     Ok(voters.select(columns).get_result(conn)?)
 }
 
+/// The voters of one stairwell who have got equally far.
 #[derive(Queryable)]
-pub struct StairTotals {
+pub struct StairGroup {
     pub building: String,
     pub stair: String,
+    pub has_voted: bool,
+    /// Whether they have a tick, but no recorded envelope.
+    pub is_ticked: bool,
+    /// Whether they were handed their valid slip or a paper ballot.
+    pub is_delivered: bool,
     pub people: i64,
     pub area: i64,
-    pub voted: i64,
-    pub voted_area: i64,
-    /// The voters who have a tick, but neither a vote nor a recorded envelope.
-    pub ticked: i64,
-    pub ticked_area: i64,
-    /// The voters who were handed their valid slip or a paper ballot.
-    pub delivered: i64,
 }
 
-pub fn sum_by_stairwell(conn: &mut Connection, poll: &PollId) -> Result<Vec<StairTotals>> {
-    let is_in_box =
-        format!("{TICKED_AT_SQL} IS NOT NULL AND NOT {HAS_VOTED_SQL} AND NOT {HAS_ENVELOPE_SQL}");
+pub fn group_by_stairwell(conn: &mut Connection, poll: &PollId) -> Result<Vec<StairGroup>> {
     let columns = (
-        poll_voters::building,
-        poll_voters::stair,
+        sql::<Text>("poll_voters.building"),
+        sql::<Text>("poll_voters.stair"),
+        sql::<Bool>(HAS_VOTED_SQL),
+        sql::<Bool>(&is_ticked_without_envelope()),
+        sql::<Bool>(IS_DELIVERED_SQL),
         sum_if("TRUE", "1"),
         sum_if("TRUE", "poll_voters.area"),
-        sum_if(HAS_VOTED_SQL, "1"),
-        sum_if(HAS_VOTED_SQL, "poll_voters.area"),
-        sum_if(&is_in_box, "1"),
-        sum_if(&is_in_box, "poll_voters.area"),
-        sum_if(IS_DELIVERED_SQL, "1"),
     );
     let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    Ok(voters.group_by((poll_voters::building, poll_voters::stair)).select(columns).load(conn)?)
+    Ok(voters.group_by(sql::<Bool>("1, 2, 3, 4, 5")).select(columns).load(conn)?)
 }

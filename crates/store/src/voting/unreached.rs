@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use diesel::dsl::sql;
 use diesel::expression::SqlLiteral;
-use diesel::sql_types::{BigInt, Bool};
+use diesel::sql_types::{Bool, Text};
 
 use crate::base::prelude::*;
 use crate::base::schema::{
@@ -37,17 +37,24 @@ const HAS_RECORD_SQL: &str = "EXISTS (
     SELECT 1 FROM slip_deliveries delivery WHERE delivery.poll_id = poll_voters.poll_id AND delivery.number = poll_voters.number
 )";
 
-/// Counts a poll's unreached voters. For most voters, the index of delivery records gives the
-/// answer, so only the exceptions are checked individually.
-pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
+/// Counts a poll's unreached voters in all buildings. For most voters, the index of delivery records
+/// gives the answer, so only the others are checked individually.
+pub fn count(conn: &mut Connection, poll: &PollId, skips_participants: bool) -> Result<i64> {
     let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
-    let records = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
-    let with_record: i64 =
-        records.select(sql::<BigInt>("count(DISTINCT slip_deliveries.number)")).get_result(conn)?;
-    let mut count = voters.count().get_result::<i64>(conn)?.saturating_sub(with_record);
+    let lacks_record = || {
+        sql::<Bool>("poll_voters.number IN (SELECT number FROM poll_voters WHERE poll_id = ")
+            .bind::<Text, _>(poll.as_str())
+            .sql(" EXCEPT SELECT number FROM slip_deliveries WHERE poll_id = ")
+            .bind::<Text, _>(poll.as_str())
+            .sql(")")
+    };
+    let is_wanted =
+        if skips_participants { format!("NOT {HAS_VOTED_SQL}") } else { "TRUE".to_owned() };
+    let voters = || voters.filter(sql::<Bool>(&is_wanted));
+    let mut count: i64 = voters().filter(lacks_record()).count().get_result(conn)?;
 
     for numbers in list_exceptions(conn, poll)?.chunks(BATCH_SIZE) {
-        let rows = voters.filter(poll_voters::number.eq_any(numbers));
+        let rows = voters().filter(poll_voters::number.eq_any(numbers));
         let rows: Vec<(bool, bool)> =
             rows.select((sql::<Bool>(HAS_RECORD_SQL), sql::<Bool>(IS_UNREACHED_SQL))).load(conn)?;
         for (has_record, is_unreached) in rows {

@@ -11,6 +11,7 @@ mod doors;
 mod failover;
 mod faults;
 mod full_disk;
+mod homes_cost;
 mod lanes;
 mod large_community;
 mod log;

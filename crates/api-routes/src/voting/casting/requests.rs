@@ -87,7 +87,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         request_by_address: Public,
         approve_address: Access::poll(Permission::DeliverSlips),
-        show_callbacks: Access::poll(Permission::DeliverSlips),
+        show_callbacks: Access::poll(Permission::DeliverSlips).changing_nothing(),
         finish_request: Access::poll(Permission::DeliverSlips),
     });
 }
@@ -156,8 +156,8 @@ fn approve_address(
     params(CommunityPath, VoterRequestPath),
     responses((status = 200, description = "The numbers", body = RequestCallbacks))
 )]
-fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
+async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Answer {
+    let response = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
 
         let contacts = callbacks::load_and_log_access(ctx, access, &poll, &path.request)?;
@@ -166,7 +166,8 @@ fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Pendin
             numbers_to_call: contacts.numbers_to_call,
         };
         reply::json(200, &view)
-    })
+    });
+    Ok(reply::send(response.await?))
 }
 
 /// Mark a request as done.

@@ -8,8 +8,8 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
-    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams,
-    Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    Access, Answer, Body, CommunityPath, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339,
+    Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
@@ -34,7 +34,7 @@ pub(super) fn routes(router: &mut Router) {
         list_homes: Access::poll(Permission::SeeTurnout),
         summarise_homes: Access::poll(Permission::SeeTurnout),
         deliver_to_homes: Access::poll(Permission::DeliverSlips),
-        look_up_numbers: Access::poll(Permission::CheckOwners),
+        look_up_numbers: Access::poll(Permission::CheckOwners).changing_nothing(),
     });
 }
 
@@ -241,7 +241,8 @@ fn list_homes(
         let exported_by = exporter.map(Arc::from);
 
         let reader = HomeReader::new(ctx, access, &poll)?;
-        list.read(ctx, access, |ctx, _, [after], limit| {
+        let total = reader.find_total(ctx, params.selection())?;
+        list.read_with_total(ctx, access, total, |ctx, _, [after], limit| {
             let homes =
                 reader.page(ctx, params.selection(), parse_cursor_key(&after, 0)?, limit)?;
             Ok(homes
@@ -332,10 +333,11 @@ fn deliver_to_homes(
     params(CommunityPath, HomePath),
     responses((status = 200, description = "The numbers", body = NumbersToCall))
 )]
-fn look_up_numbers(call: StaffCall, path: PathParams<HomePath>) -> PendingAnswer {
-    call.write(NO_BODY, move |ctx, access| {
+async fn look_up_numbers(call: StaffCall, path: PathParams<HomePath>) -> Answer {
+    let response = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
         let phones = homes::look_up_numbers(ctx, access, &poll, path.number)?;
         reply::json(200, &NumbersToCall { phones })
-    })
+    });
+    Ok(reply::send(response.await?))
 }

@@ -109,6 +109,11 @@ struct VotingProgress {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     estimate: Option<TurnoutEstimate>,
+    /// Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
+    /// and for staff with a conflict of interest.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    area_is_rounded: bool,
     /// The latest time to which voting can be extended. Missing if extensions are not allowed or
     /// voting has already been extended.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -283,17 +288,15 @@ fn show_next_steps(
         let milestones = milestones.into_iter().map(to_view).collect();
 
         let (voting, counting) = match phase_progress {
-            Some(PhaseProgress::Voting {
-                turnout: Turnout { took_part, entitled },
-                required_turnout: needed,
-                estimate,
-            }) => {
+            Some(PhaseProgress::Voting(voting)) => {
+                let Turnout { took_part, entitled } = voting.turnout;
                 let extend_until = poll.find_extension_limit().map(to_rfc3339);
                 let progress = VotingProgress {
                     took_part: took_part.into(),
                     entitled: entitled.into(),
-                    needed: needed.into(),
-                    estimate: estimate.as_ref().map(TurnoutEstimate::from),
+                    needed: voting.required_turnout.into(),
+                    estimate: voting.estimate.as_ref().map(TurnoutEstimate::from),
+                    area_is_rounded: voting.is_area_rounded,
                     extend_until,
                 };
                 (Some(progress), None)

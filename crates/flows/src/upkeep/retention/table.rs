@@ -327,11 +327,11 @@ pub const DATA_KINDS: &[DataKind] = &[
     },
     DataKind {
         description: [
-            "人在外地的业主申请投票时留的电话",
-            "the callback number of an owner who is away",
+            "人在外地的业主申请投票时留的电话和邮寄地址",
+            "the callback number and postal address of an owner who is away",
         ],
         purpose: [
-            "回电话核对身份，告知办理结果",
+            "回电话核对身份，寄选票，告知办理结果",
             "lets staff confirm the owner's identity and tell them the outcome",
         ],
         audience: [

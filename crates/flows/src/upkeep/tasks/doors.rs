@@ -21,7 +21,7 @@ use crate::voting::doors::register;
 use crate::voting::paper::closing;
 use crate::voting::polls;
 use crate::voting::team;
-use crate::voting::timeline::{self, PhaseProgress};
+use crate::voting::timeline::{self, PhaseProgress, VotingProgress};
 use crate::{Context, Result};
 
 /// How many days before the last day of voting to suggest an extension, if turnout is below two
@@ -133,8 +133,12 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     // The number of voters who can stay away without turnout falling below two thirds.
     let mut spare_count = usize::MAX;
     if poll.phase() == Phase::Open
-        && let Some(PhaseProgress::Voting { turnout, required_turnout, estimate }) =
-            timeline::load_phase_progress(ctx, &facts.counted.access, poll)?
+        && let Some(PhaseProgress::Voting(VotingProgress {
+            turnout,
+            required_turnout,
+            estimate,
+            ..
+        })) = timeline::load_phase_progress(ctx, &facts.counted.access, poll)?
     {
         let estimate = estimate.as_ref();
         let took_part = estimate.map_or(turnout.took_part, |estimate| estimate.took_part);

@@ -387,7 +387,7 @@ pub(super) const PRINT_PAPERS: Template = Template {
             "Owners without a phone need paper ballots, and none have been printed yet",
         ],
         button: ["去打印", "Print"],
-        screen: Screen::Poll("papers"),
+        screen: Screen::Poll("homes"),
     },
 };
 

@@ -6,7 +6,6 @@ use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::meeting::words;
 use yepiao_election::language::Text;
-use yepiao_election::weight::Weight;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::meeting::MeetingState;
 use yepiao_store::governance::{duty, named_list};
@@ -22,10 +21,8 @@ use crate::upkeep::tasks::days::{describe_holiday, fill_day};
 use crate::upkeep::tasks::petitions::PetitionPlan;
 use crate::upkeep::tasks::polls::find_last_day;
 use crate::upkeep::tasks::repeats;
-use crate::voting::casting::estimate::Estimate;
-use crate::voting::casting::turnout::Turnout;
 use crate::voting::polls::{self, Poll};
-use crate::voting::timeline::{self, PhaseProgress};
+use crate::voting::timeline::{self, PhaseProgress, VotingProgress};
 use crate::{CommunityAccess, Context, Permission, Result};
 
 /// The stages of a poll's progress bar. The two candidate stages apply only to elections.
@@ -57,8 +54,8 @@ pub struct RunningPoll {
     pub tag: Text<String>,
     /// A short description of what the poll is waiting for.
     pub note: Text<String>,
-    /// The recorded turnout, the quorum and the estimate. Present only while voting is open.
-    pub turnout: Option<(Turnout, Weight, Option<Estimate>)>,
+    /// Present only while voting is open.
+    pub turnout: Option<VotingProgress>,
 }
 
 pub struct RunningList {
@@ -221,9 +218,7 @@ pub(super) fn describe_poll(
         .transpose()?
         .flatten()
     {
-        Some(PhaseProgress::Voting { turnout, required_turnout, estimate }) => {
-            Some((turnout, required_turnout, estimate))
-        }
+        Some(PhaseProgress::Voting(progress)) => Some(progress),
         Some(PhaseProgress::Counting { .. }) | None => None,
     };
 

@@ -160,20 +160,24 @@ pub fn by_stair(
     insight.check_sees_details()?;
     let (_, estimate) = total_for(ctx, &opened, insight)?;
 
-    let mut stairs = BTreeMap::new();
-    for row in home::sum_by_stairwell(ctx.conn, poll)? {
-        if !access.may_work_in(&row.building) {
+    let mut stairs: BTreeMap<Stairwell, StairTurnout> = BTreeMap::new();
+    for group in home::group_by_stairwell(ctx.conn, poll)? {
+        if !access.may_work_in(&group.building) {
             continue;
         }
 
-        let took_part = to_weight(row.voted, row.voted_area)?;
-        let with_boxes = add_weight(took_part, to_weight(row.ticked, row.ticked_area)?)?;
-        let stair = StairTurnout {
-            turnout: Turnout { took_part, entitled: to_weight(row.people, row.area)? },
-            delivered_count: u64::try_from(row.delivered)?,
-            estimated: estimate.map(|_| with_boxes),
-        };
-        stairs.insert((row.building, row.stair), stair);
+        let weight = to_weight(group.people, group.area)?;
+        let add_if = |sum, applies| if applies { add_weight(sum, weight) } else { Ok(sum) };
+        let stair = stairs.entry((group.building, group.stair)).or_default();
+        stair.turnout.entitled = add_weight(stair.turnout.entitled, weight)?;
+        stair.turnout.took_part = add_if(stair.turnout.took_part, group.has_voted)?;
+        if estimate.is_some() {
+            let sum = stair.estimated.unwrap_or_default();
+            stair.estimated = Some(add_if(sum, group.has_voted || group.is_ticked)?);
+        }
+        if group.is_delivered {
+            stair.delivered_count = stair.delivered_count.saturating_add(weight.people);
+        }
     }
     Ok((stairs, estimate))
 }

@@ -95,12 +95,10 @@ fn count_unreached(
     let scope = unreached::Scope { buildings, skips_participants, skipped_names };
 
     // The console requests this count after most actions, so avoid checking every voter.
-    let quick_count = (buildings.is_none() && !poll.is_paper_only())
-        .then(|| unreached::count(ctx.conn, id))
-        .transpose()?;
-    let count = match quick_count {
-        Some(count) if count == 0 || !skips_participants => count,
-        _ => unreached::count_by_scan(ctx.conn, id, scope)?,
+    let count = if buildings.is_none() && !poll.is_paper_only() {
+        unreached::count(ctx.conn, id, skips_participants)?
+    } else {
+        unreached::count_by_scan(ctx.conn, id, scope)?
     };
 
     let notices = DeliveryNotices::read(ctx, poll)?;

@@ -412,7 +412,7 @@ refusal_table! {
         409,
         "nobody_unreachable",
         [
-            "没有需要公告送达的住户；请先上门，记下“没人在家”或者“拒收”",
+            "没有需要公告送达的住户；请先上门，记下“家里没人”或者“拒收”",
             "No flats need to be notified by public notice yet. Visit the flats first, and \
              record each visit where nobody is home or the slip is refused"
         ]

@@ -186,11 +186,15 @@ impl Home {
             HomeState::Waiting if self.is_paper_only => self.find_paper_action(),
             _ if let Some(action) = self.find_slip_action() => action,
             _ if self.wish().is_some() => NextAction::Visit,
+            _ if self.paper == Paper::Printed && self.registration.is_none() => {
+                NextAction::HandOverPaper
+            }
             HomeState::HasPaper if self.can_tick && self.paper != Paper::Returned => {
                 NextAction::Tick
             }
             HomeState::InReview => NextAction::Review,
             HomeState::NeedsCall | HomeState::PhotoRejected => NextAction::Call,
+            _ if self.has_declined() => return None,
             HomeState::Registered => match &self.registration {
                 Some(registration) if registration.hindrance.is_some() => NextAction::Call,
                 _ => NextAction::Remind,
@@ -198,6 +202,11 @@ impl Home {
             _ if self.has_mark(Mark::Away) => NextAction::Call,
             _ => NextAction::Visit,
         })
+    }
+
+    /// Staff must not keep pressing an owner who has said no.
+    fn has_declined(&self) -> bool {
+        self.household.visits.last().is_some_and(|visit| visit.outcome == Outcome::Declined)
     }
 
     fn find_paper_action(&self) -> NextAction {
