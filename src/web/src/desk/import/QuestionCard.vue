@@ -244,7 +244,7 @@ const allRowsLabel = computed(() => bilingual(`${total.value} 行`, `${total.val
       <button type="button" class="quiet" @click="loadWholeRow">{{ t(TEXTS.showWholeRow) }}</button>
       <span class="soft">{{ t(TEXTS.namesLogged) }}</span>
     </p>
-    <footer>
+    <footer :class="{ saves: chosen?.typing }">
       <label v-if="chosen?.typing && chosen.alike > 0" class="tick">
         <input v-model="isForAll" type="checkbox" />
         <span>{{ t(chosen.alikeName) }}</span>
