@@ -27,7 +27,11 @@ export async function invite(desk: Page, name: string): Promise<string> {
     Object.defineProperty(navigator, 'clipboard', { value: { writeText }, configurable: true });
   });
 
-  await desk.locator('.trustees > li', { hasText: name }).first().getByRole('button').click();
+  const rows = desk.locator('.trustees > li', { hasText: name });
+  // A trustee who has begun gets a reminder, which has no link if the tab does not know it.
+  const lacksLink = (await rows.first().getByRole('button').innerText()).includes('复制提醒');
+  if (lacksLink) await desk.locator('summary', { hasText: '链接丢了' }).click();
+  await (lacksLink ? rows.last() : rows.first()).getByRole('button').click();
   await expect(desk.locator('body')).toHaveAttribute('data-copied', /http/);
   const copied = await desk.locator('body').getAttribute('data-copied');
   const { pathname, hash } = new URL(/http\S+/.exec(copied ?? '')?.[0] ?? '');
