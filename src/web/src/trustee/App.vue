@@ -46,7 +46,10 @@ const heading = computed(() => {
 <template>
   <GuideFrame :title="TEXTS.title" :stages="STAGES" :at="stage" :heading="heading">
     <template #about>
-      <p v-if="board?.title" class="soft" lang="zh-CN">{{ board.title }} · <strong>{{ me?.name }}</strong></p>
+      <!-- The record to be signed shows its own title. -->
+      <p v-if="board?.title && !isAt('sign')" class="soft" lang="zh-CN">
+        {{ board.title }} · <strong>{{ me?.name }}</strong>
+      </p>
     </template>
     <p v-if="state.unreached" class="note bad" role="alert">
       <AppIcon :icon="CircleX" />{{ t(state.unreached) }}
@@ -81,7 +84,7 @@ const heading = computed(() => {
       <FoldPart :title="t(TEXTS.have)" :icon="KeyRound"><KeyOpener /></FoldPart>
       <PlaceForm />
     </template>
-    <ColleagueList v-if="board && !isAt('cancelled', 'keep')" :board="board" />
+    <ColleagueList v-if="board && !isAt('cancelled', 'keep', 'sign')" :board="board" />
     <template v-if="state.key">
       <FoldPart :title="t(TEXTS.more)" :icon="Archive">
         <button type="button" class="button" @click="saveKey">

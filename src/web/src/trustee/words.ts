@@ -218,8 +218,8 @@ export const TEXTS = {
   speaker: bilingual('现在和谁核对？（先后随意）', 'Who are you comparing with? (any order)'),
   same: bilingual('对上了', 'has matching digits'),
   compareRecord: bilingual(
-    '请当面扫另一位保管人的屏幕，确认看到的是同一份档案。转发来的图片不算数。',
-    'Scan another trustee’s own screen in person, to be sure that you both see the same record. A forwarded picture proves nothing.',
+    '请和另一位保管人当面互扫，转发的图片不算。',
+    'Scan each other’s screens in person. A forwarded picture proves nothing.',
   ),
   heard: bilingual('请对方念，您输入听到的数字', 'Type the digits that the other trustee reads out'),
   ownDigits: bilingual(
@@ -289,8 +289,8 @@ export const TEXTS = {
     'You opened a copy of your key saved before you signed. Use it for this one record and nothing else.',
   ),
   unlocked: bilingual(
-    '一次表决只签一次名。第一次签，请往下做；如果这次表决您已经签过，又有人请您再签，请停下，告诉街道、社区。',
-    'Sign only once for each poll. If this is your first time, continue. If you have already signed and are being asked again, stop and tell the subdistrict office.',
+    '一次表决只签一次名。签过了又让您签，请停下，告诉街道。',
+    'Sign only once for each poll. If you are asked to sign again, stop and tell the subdistrict office.',
   ),
   needBoard: bilingual(
     '这是刚做钥匙时的文件或备份纸。请向负责人要一份最新的文件放进来，就能接着做。',
@@ -308,7 +308,7 @@ export const TEXTS = {
     'Your key helps decrypt only the totals. If very few voted by phone, the totals reveal their choices. Continue anyway, and do not tell anyone who they were.',
   ),
   signAndDecryptWhy: bilingual(
-    '签名表示您认可这份档案。签名的人够了，这一页就自动开票，只算总票数。',
+    '签名表示认可这份档案；人够了就自动开票，只算总数。',
     'By signing, you accept this record. Once enough trustees have signed, this page decrypts the totals automatically.',
   ),
   signWhy: bilingual(
@@ -323,6 +323,7 @@ export const TEXTS = {
     'When the result is final and the time for objections is over, delete the key files and tear up the paper copy.',
   ),
   result: bilingual('看表决的公开页', 'View the poll’s public page'),
+  publicPage: bilingual('看公开页', 'View the public page'),
   resultWhen: bilingual(
     '结果由负责人公布，公布以后在公开页上能看到。',
     'The result will appear on the public page once the chair publishes it.',

@@ -1,11 +1,44 @@
 /** Tests a poll whose credentials the service generates. `desk-papers.test.ts` covers an independent registrar. */
-import { chooseAuthority, openTab, sitDown } from './desk.ts';
+import { chooseAuthority, confirmWarnings, openTab, sitDown } from './desk.ts';
 import { expect, test } from './fixtures.ts';
 import { readCodes } from './copier.ts';
 import { invite } from './guest.ts';
 import { axeViolations, shoot } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { appointTellers } from './tellers.ts';
+
+test('the announcement fits one screen, asks nothing about the QR codes, and locks the voters', async ({
+  browser,
+  program,
+}) => {
+  const stage = await Stage.new(
+    program,
+    [],
+    [{ type: 'matter', subject: 'property_company', title: '是否续聘物业', text: '续聘一年。' }],
+  );
+  await stage.publishRoll();
+  await stage.waitFor('roll');
+  const { page, complaints } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}`);
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await page.getByRole('button', { name: /发布会议公告$/ }).click();
+
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.locator('.paper')).toContainText('二维码由本系统制作，管系统的人在技术上能替没投票的业主投票');
+  await shoot(page, 'desk-announce');
+  for (const part of ['.checks', '.voting-days', '.note.warn', 'summary', '.button.main'])
+    await expect(dialog.locator(part).first()).toBeInViewport({ ratio: 1 });
+
+  await chooseAuthority(page);
+  await expect(dialog.locator('.paper')).toContainText('二维码由独立的制作方制作');
+  await dialog.getByLabel(/^请独立的制作方/).uncheck();
+  await expect(dialog.locator('.paper')).toContainText('二维码由本系统制作，');
+
+  await confirmWarnings(page);
+  await dialog.getByRole('button', { name: '发布会议公告', exact: true }).click();
+  await dialog.waitFor({ state: 'detached' });
+  expect(await stage.chair.ok('GET', `${stage.path}/voters`)).toMatchObject({ made_by: 'service', waiting: 0 });
+  expect(complaints).toEqual([]);
+});
 
 test('one button copies a trustee’s link, and makes a new one only if the tab has none', async ({
   browser,
@@ -105,18 +138,20 @@ test('the service generates the slips, and staff print and replace them', async 
     });
     expect(asked.status).toBe(204);
     const { page, complaints, close } = await sitDown(browser, program, stage.chair);
-    await openTab(page, '业主申请');
-    const request = page.getByRole('listitem').filter({ hasText: '3栋2单元101' });
+    await openTab(page, '各户');
+    await page.getByRole('link', { name: '手机上申请的 1' }).click();
+    await page.getByRole('button', { name: '3栋2单元101' }).click();
+    const request = page.getByRole('dialog');
     expect(await request.innerText()).toMatch(/要补一张通知单[^]*请先向业主核实/);
     expect(await axeViolations(page)).toEqual([]);
     await request.getByRole('button', { name: '不用再办' }).click();
     await request.getByRole('button', { name: '确定结束' }).click();
-    await page.getByText('没有等着办的申请').waitFor();
+    await page.getByText('没有符合的户').waitFor();
     expect(complaints).toEqual([]);
     await close();
   });
 
-  await test.step('the flat’s page identifies the slip, and shows the next steps after it is replaced', async () => {
+  await test.step('a request leads to the flat’s page, and the new slip then waits for delivery', async () => {
     await program.ok('POST', `/api/v1/public/polls/${stage.poll}/voter-requests/own`, {
       body: { unit: { building: '3', stair: '2', room: '101' }, way: 'slip' },
     });
@@ -124,17 +159,18 @@ test('the service generates the slips, and staff print and replace them', async 
       browser,
       program,
       stage.chair,
-      `/c/${stage.community}/p/${stage.poll}/requests`,
+      `/c/${stage.community}/p/${stage.poll}/homes?mark=requested`,
     );
-    await page.getByRole('link', { name: '去办理' }).click();
-    await page.getByText(/原来的通知单：\s*没有送达记录/).waitFor();
+    await page.getByRole('button', { name: '3栋2单元101' }).click();
+    await page.getByRole('dialog').getByRole('link').click();
     await page.getByRole('button', { name: '补一张通知单' }).click();
     await page.getByLabel('丢了').check();
     await page.getByRole('button', { name: '作废旧的，补新的' }).click();
     await page.getByRole('heading', { name: '通知单 3栋2单元101' }).waitFor();
     await page.getByRole('button', { name: '关闭' }).click();
-    await page.getByText('还差一步').waitFor();
-    expect(await page.getByText('要补一张通知单').count()).toBe(0);
+    await openTab(page, '各户');
+    await page.getByRole('row', { name: '3栋2单元101' }).getByRole('button', { name: '记送达' }).waitFor();
+    expect(await page.getByRole('link', { name: '手机上申请的' }).count()).toBe(0);
     await shoot(page, 'request-replaced');
     expect(complaints).toEqual([]);
     await close();

@@ -14,6 +14,7 @@ import { expect, onTestFinished, test } from './fixtures.ts';
 import { download, Guest, invite, offlinePageUrl, PASSPHRASE } from './guest.ts';
 import { run } from './program.ts';
 import { inSight } from './sight.ts';
+import { shoot } from './site.ts';
 import { Stage } from './stage.ts';
 import { Voting } from './voting.ts';
 
@@ -261,6 +262,13 @@ test('four trustees make a joint key, and three of them decrypt the tally', asyn
     await wang.inspect('trustee-lost');
     await wang.pick('选择照片', photos.slice(0, 1));
     await wang.typePassphrase();
+    // A phone's 750 pixels, and the banner of the test clock above them.
+    await wang.page.setViewportSize({ width: 390, height: 750 + 54 });
+    await wang.waitForText('核对无误，请签名');
+    await shoot(wang.page, 'trustee-sign-first-screen');
+    for (const part of ['.panel.good', '.note.warn', '.own-code', '.button.main'])
+      await expect(wang.page.locator(part).first()).toBeInViewport({ ratio: 1 });
+
     await wang.unfold('存过防改码');
     await wang.pick('放进防改码', checkpoint);
     await wang.waitForText('就是当时的那些');

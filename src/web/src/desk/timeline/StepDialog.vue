@@ -266,8 +266,8 @@ const submit = (): Promise<void> =>
             <p v-if="maker === 'service'" class="hint">{{ t(TEXTS.locksFollow) }}</p>
             <MakerChoice v-model="maker" />
           </template>
-          <p v-if="next.action === 'announce'" class="hint">{{ t(TEXTS.earlyPosting) }}</p>
-          <template v-if="hasNotice(next.action)">
+          <!-- The announcement's warning already says when its notice must be posted. -->
+          <template v-if="hasNotice(next.action) && next.action !== 'announce'">
             <h3>{{ t(TEXTS.noticeLater) }}</h3>
             <ol class="checklist">
               <li v-if="notice?.some(({ text }) => countPlaceholders(text) > 0)">{{ t(TEXTS.noticeGaps) }}</li>

@@ -264,10 +264,6 @@ export const TEXTS = {
       'Once the keys are ready, opening Today on this computer fixes the trustees.',
     ),
   ),
-  earlyPosting: bilingual(
-    '公告期从贴好的第二天算起。早贴好就早期满；投票仍按上面选的日期开始。',
-    'The notice period starts the day after posting. Posting early does not change the voting dates above.',
-  ),
   noticeDays: bilingual('公告期', 'Notice'),
   voting: bilingual('投票', 'Voting'),
   checks: bilingual('做这一步以前的检查', 'Checks for this step'),

@@ -75,10 +75,13 @@ const lockedIn = (name: string): Bilingual =>
       <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.unlocked) }}
     </p>
     <template v-if="step === 'sign' && !isAlone">
-      <h3>{{ t(STEPS.compare[1]) }}</h3>
-      <p>{{ t(TEXTS.compareRecord) }}</p>
-      <OwnCode :digest="digest" :own="owner" />
-      <p>{{ t(signWhy) }} {{ t(TEXTS.once) }}</p>
+      <div class="compare-record">
+        <OwnCode :digest="digest" :own="owner" />
+        <div>
+          <p>{{ t(TEXTS.compareRecord) }}</p>
+          <p>{{ t(signWhy) }}</p>
+        </div>
+      </div>
       <ScanButton :digest="digest" :own="owner" :label="TEXTS.scanAndSign" @same="handIn('signature')" />
       <FoldPart :title="t(TEXTS.dictate)" :icon="Phone">
         <DigitsForm

@@ -27,12 +27,8 @@ const facts = computed((): Bilingual[] => {
     bilingual(`有权表决：${entitled}`, `Eligible to vote: ${entitled}`),
     bilingual(`参加表决：${turnout}`, `Turnout: ${turnout}`),
     bilingual(
-      `计入的电子选票 ${log.counting} 张，纸质选票 ${log.papers} 张`,
-      `Ballots that count: ${log.counting} electronic, ${log.papers} on paper`,
-    ),
-    bilingual(
-      `作废的电子选票 ${voids.length} 张（作废的纸质选票不在其中，见计票单）`,
-      `Voided electronic ballots: ${voids.length} (see the tally sheet for invalid paper ballots)`,
+      `计入电子选票 ${log.counting} 张、纸质选票 ${log.papers} 张；作废的电子选票 ${voids.length} 张`,
+      `Ballots that count: ${log.counting} electronic, ${log.papers} on paper. Voided electronic ballots: ${voids.length}`,
     ),
     ...(losses.length > 0 || lostVotes
       ? [
@@ -46,8 +42,8 @@ const facts = computed((): Bilingual[] => {
   ];
 });
 const CHECK_TURNOUT = bilingual(
-  '参加表决的人数和面积，应当和公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他保管人，或者街道、社区。',
-  'The turnout by number of owners and by area should match the figures on the public page. If it does not, stop and ask the other trustees or the subdistrict office.',
+  '参加的人数、面积和公开页对不上，就停下，问其他保管人或街道。',
+  'If the turnout differs from the public page, stop and ask the other trustees or the subdistrict office.',
 );
 </script>
 
@@ -59,7 +55,7 @@ const CHECK_TURNOUT = bilingual(
   </div>
   <p>
     {{ t(CHECK_TURNOUT) }}
-    <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ t(TEXTS.result) }}</a>
+    <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ t(TEXTS.publicPage) }}</a>
   </p>
   <FoldPart :title="t(TEXTS.kept)" :icon="ShieldCheck">
     <p v-if="held.length === 0">{{ t(TEXTS.noneKept) }}</p>
