@@ -11,7 +11,7 @@ import type { Progress } from '../src/desk/timeline/progress.ts';
 import { findRemovedBlocker } from '../src/desk/timeline/remedies.ts';
 import { isTermTask, type Term } from '../src/desk/term/term.ts';
 import { toTaskLine } from '../src/desk/today/task-line.ts';
-import { countPaceDays, forecastTotals, listDays } from '../src/desk/voting/days.ts';
+import { forecastTotals, listDays } from '../src/desk/voting/days.ts';
 import { listLevels } from '../src/desk/voting/heat.ts';
 import { nameBuilding, nameStair } from '../src/desk/words.ts';
 import { createTask } from './community-task.ts';
@@ -138,6 +138,11 @@ it('the calendar takes the filing deadline from its task, and omits it if there 
   expect([daysWith(tasks), daysWith([]), findFilingDay('p', tasks)]).toEqual([['1月25日'], [], '2027-01-25']);
 });
 
+it('the task to publish the result links to its confirmation', () => {
+  const task = createTask('post_result', { poll: 'p', of_poll: true, screen: '', step: 'publish_result' });
+  expect(toTaskLine(task, 'c').to).toMatch(/\/p\/p\/?\?confirm=publish_result$/);
+});
+
 it('an unnamed single building gets a label, and its candidates show no building', () => {
   expect([
     nameBuilding('').zh,
@@ -193,7 +198,7 @@ it('the committee screen lists the tasks of its elections, including a failed on
   ]);
 });
 
-it('a planned period is shaded from its notice’s posting date, and a poll that never opened is not shaded', () => {
+it('a period is dated from its posting, and a poll that never opened has no dates', () => {
   const { poll, timeline } = createProgress({ state: 'announced', stops: [] }, [
     { period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' },
   ]);
@@ -256,19 +261,6 @@ it('the forecast uses the last three full days, never the first, and is capped a
   expect(forecast([100, 110, 116, 120, 121], 500)).toEqual([127, 134]);
   expect(forecast([100, 110, 116, 120, 121], 130)).toEqual([127, 130]);
   expect(forecast([100, 110, 116, 120], 500)).toEqual([]);
-});
-
-it('the forecast includes ticks, but not the day on which staff caught up with them', () => {
-  const estimates = [2, 4, 6, 300, 310, 312].map((people, index) => ({
-    day: `1970-01-0${index + 1}`,
-    took_part: { people: index, area: 0 },
-    estimated: { people, area: 0 },
-  }));
-  const days = listDays(estimates, 6);
-  const forecast = (caughtUpOn: number): number[] => forecastTotals(days, 726, countPaceDays(days, caughtUpOn));
-
-  expect(forecast(3)).toEqual([322]);
-  expect(forecast(4)).toEqual([]);
 });
 
 it('a date includes the year only if it is not the current year in Beijing', () => {

@@ -138,6 +138,17 @@ test('Today follows an election through every phase beside another poll', async 
     await expectElection(page, stage, /截止/, 'counting');
 
     await voting.count();
+    await expectElection(page, stage, /计票/, 'counted');
+    await page.getByRole('button', { name: '公布结果', exact: true }).click();
+    await page.getByRole('dialog').locator('.step-result').waitFor();
+
+    // A row in the task list leads to the same confirmation.
+    await page.goto(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}?confirm=publish_result`);
+    await page.locator('.milestones').waitFor();
+    await page.getByRole('dialog').locator('.step-result').waitFor();
+    await page.keyboard.press('Escape');
+    await goTo(page, '今天', '今天');
+
     await stage.step('publish-result', {});
     await expectElection(page, stage, /结果/, 'result');
     await expect(page.locator('.gauge')).toHaveCount(2);

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A button that advances a poll to its next stage after confirmation. */
-import { computed, ref } from 'vue';
+import { computed, onMounted, ref } from 'vue';
 import { useRouter } from 'vue-router';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import type { Schema } from '../../base/query.ts';
@@ -58,6 +58,10 @@ async function open(): Promise<void> {
   }
   isOpen.value = true;
 }
+
+onMounted(() => {
+  if (next.value && router.currentRoute.value.query['confirm'] === next.value.action) void open();
+});
 
 function finish(): void {
   const action = next.value?.action ?? '';

@@ -50,6 +50,7 @@ const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
       'chair_missing',
       'member_missing',
       'name_team',
+      'add_canvassers',
       'confirm_colleague',
       'ask_for_confirmation',
       'name_tellers',
@@ -93,5 +94,8 @@ export function toTaskLine(task: Task, community: string): TaskLine {
   const icon = KIND_ICONS.find(([, kinds]) => kinds.includes(task.kind))?.[0] ?? AREA_ICONS[task.area] ?? ClipboardList;
   // The committee screen opens the dialog for the task named in its URL.
   const path = task.screen === 'term' ? `term?task=${encodeURIComponent(task.key)}` : task.screen;
-  return { task, community, icon, tone: chooseTone(task), to: linkTo(path, community, task.of_poll ? task.poll : '') };
+  // The result needs no other preparation, so its link opens the confirmation.
+  const query = task.step === 'publish_result' ? `?confirm=${task.step}` : '';
+  const to = linkTo(path, community, task.of_poll ? task.poll : '') + query;
+  return { task, community, icon, tone: chooseTone(task), to };
 }
