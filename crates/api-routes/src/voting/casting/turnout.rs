@@ -106,13 +106,14 @@ impl ListRow for StairTurnout {
         Column(["已投面积", "Area that has voted"], |row| {
             Cell::Area(row.turnout.took_part.area)
         }),
+        // It includes paper ballots, but people's formulas refer to the released heading.
+        Column(["通知单已送达", "Slips delivered"], |row| count_to_cell(row.handed_over)),
         Column(["已投和已投箱人数", "Voted or seen at a box"], |row| {
             count_to_cell(row.with_boxes().people)
         }),
         Column(["已投和已投箱面积", "Area including the boxes"], |row| {
             Cell::Area(row.with_boxes().area)
         }),
-        Column(["已送达", "Delivered"], |row| count_to_cell(row.handed_over)),
     ];
 
     fn key(&self) -> Vec<String> {
