@@ -15,7 +15,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
 use yepiao_store::ids::OwnerId;
-use yepiao_store::voting::{home, paper};
+use yepiao_store::voting::{home, paper, voter};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -124,6 +124,21 @@ impl<'r> HomeReader<'r> {
         }
         homes.truncate(max);
         Ok(homes)
+    }
+
+    /// Returns the number of selected homes, if it is known without reading them.
+    pub fn find_total(
+        &self,
+        ctx: &mut Context<'_>,
+        selection: Selection<'_>,
+    ) -> Result<Option<i64>> {
+        let Selection { place, action, mark } = selection;
+        let is_whole_roll = place.building.is_none()
+            && action.is_none()
+            && mark.is_none()
+            && self.access.allowed_buildings().is_none();
+        let list = voter::find_voter_list(ctx.conn, &self.poll.row.id)?;
+        Ok(list.filter(|_| is_whole_roll).map(|list| list.people))
     }
 
     /// Adds to a household what the list shows about it.
