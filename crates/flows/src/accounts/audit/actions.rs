@@ -522,7 +522,6 @@ actions! {
             "slips.stair_reminded",
             ["给一个单元发投票提醒", "Owners in a stairwell reminded to vote"]
         ),
-        /// A request for a paper ballot or a new slip was marked as done.
         AddressApproved => (
             "slips.address_approved",
             ["核实邮寄地址", "Postal address approved"]
@@ -532,6 +531,7 @@ actions! {
             "looked.number_to_call",
             ["查看要联系的业主的电话", "Viewed the phone number of an owner to call"]
         ),
+        /// A request for a paper ballot or a new slip was marked as done.
         RequestDone => (
             "slips.request_done",
             [
