@@ -10,6 +10,10 @@ use diesel::{
 /// The table of applied migrations, which is the only one that is expected to gain rows.
 const MIGRATIONS: &str = "schema_migrations";
 
+/// Version 0.8.0 drops this table, which said only when a stairwell's ticks were entered. The audit
+/// log has that too, and the ticks stay in `box_ticks`.
+const DROPPED: &str = "ticked_stairs";
+
 /// `polls.meaning` without the one value that a migration fills in. See `first_meetings.rs`.
 const POLL_MEANING: &str = r#"REPLACE(
     REPLACE(meaning, '"is_first_meeting":true', '"is_first_meeting":null'),
@@ -98,6 +102,7 @@ impl Content {
         let mut missing = Vec::new();
         for (table, (columns, before)) in &self.0 {
             match engine.rows(table, columns) {
+                Err(_) if table == DROPPED => {}
                 Err(error) => missing.push(format!("{table}: {error}")),
                 Ok(now) if table == MIGRATIONS => {
                     let now: BTreeSet<&String> = now.iter().collect();

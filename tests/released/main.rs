@@ -25,6 +25,7 @@ mod envelopes;
 mod erasure;
 mod failed_jobs;
 mod first_meetings;
+mod homes;
 mod json_output;
 mod misdated;
 mod output;
@@ -56,6 +57,7 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
+use crate::homes::stored_ticks_requests_and_visits_are_in_the_list_of_homes;
 use crate::json_output::vote_json_output_matches_the_release;
 use crate::paper_counts::{
     a_corrected_result_keeps_its_record_and_becomes_final,
@@ -121,6 +123,8 @@ fn a_poll_with_a_published_roll_can_proceed_to_voting(stored: &Stored) {
     poll.comes_to("open");
     poll.votes(slips[0]["link"].as_str().unwrap(), "new-receipt");
     assert_eq!(poll.turnout(), 1);
+    // This version announced the poll, so its notice says what staff see.
+    assert_eq!(poll.chair.get(&poll.path("homes/summary"))["states"]["took_part"], 1);
 }
 
 /// An owner votes with a slip that the release printed, paper ballots arrive, and the trustees
@@ -141,6 +145,7 @@ fn an_open_poll_can_be_completed_and_counted(stored: &Stored) {
     poll.votes(slip.trim(), "new-receipt");
     poll.assert_receipt_verifies("new-receipt", &[]);
     assert_eq!(poll.turnout(), voted + 1);
+    homes::assert_participation_is_hidden(&poll);
 
     // Return paper ballots from two new voters and from one who has voted online.
     let [first, second] = stored.release.absent.map(|place| &slips[place]);
@@ -206,7 +211,9 @@ fn a_filed_poll_can_be_exported_and_later_erased(stored: &Stored) {
     assert_eq!(poll.state(), "filed");
 
     let mut answers: Value = serde_json::from_str(&stored.release.output("answers.json")).unwrap();
-    answers["doors"].as_object_mut().unwrap().remove("now");
+    if let Some(doors) = answers.as_object_mut().unwrap().remove("doors") {
+        homes::assert_doors_are_listed(&poll, doors);
+    }
     for (path, old) in answers.as_object().unwrap() {
         let found = json_output::differences(old, &poll.chair.get(&poll.path(path)));
         assert!(found.is_empty(), "{path}:\n{}", found.join("\n"));
@@ -415,6 +422,10 @@ stories! {
 stories! {
     c4c015ce7_roll_published, C4C015CE7:
     the_poll_elects_its_committee: "roll_published",
+}
+stories! {
+    c4c015ce7_homes, C4C015CE7:
+    stored_ticks_requests_and_visits_are_in_the_list_of_homes: "open",
 }
 stories! { c4c015ce7_nominating, C4C015CE7: the_poll_elects_its_committee: "nominating", }
 stories! {

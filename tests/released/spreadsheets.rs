@@ -11,6 +11,9 @@ use crate::upgrade::opened;
 
 pub(crate) const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
+/// Version 0.8.0 replaces these two lists with the list of homes. No guide documented them.
+const REPLACED: [&str; 2] = ["/slips/deliveries/list", "/voter-requests"];
+
 /// A line of `headings.tsv`.
 #[derive(Debug)]
 pub(crate) struct Table<'a> {
@@ -77,6 +80,12 @@ pub(crate) fn spreadsheets_keep_their_headings(stored: &Stored) {
     for group in tables.chunk_by(|first, second| first.login == second.login) {
         let person = Person::new(&service, group[0].login);
         for table in group {
+            if let Some(poll) = REPLACED.iter().find_map(|list| table.path.strip_suffix(list)) {
+                assert!(person.try_get(table.path).status_code >= 400, "{} is back", table.path);
+                person.send("GET", &format!("{poll}/homes"), &[("Accept", XLSX)], b"");
+                continue;
+            }
+
             let rows = table.read_rows(&table.download(&person));
             let candidates = table.row.map_or(rows.as_slice(), |row| &rows[row - 1..row]);
             if !candidates.iter().any(|row| row.starts_with(&table.headings)) {
