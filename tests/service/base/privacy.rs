@@ -263,6 +263,48 @@ fn assert_no_owner_data_leaks(server: Server) {
 }
 
 #[test]
+fn a_postal_address_leaks_into_no_log_error_list_or_database() {
+    let server = Server::spawn(None);
+    let street = "椰林路五号";
+    let poll = Announced::new(&server);
+    poll.create_voters("业主同意由系统制作");
+
+    let home = poll.find_home(1);
+    let unit =
+        json!({ "building": home["building"], "stair": home["stair"], "room": home["room"] });
+    let ask = |way: &str, address: &str| {
+        let request = json!({ "unit": unit, "way": way, "phone": PHONE, "address": address });
+        server.post(&format!("/api/v1/public/polls/{}/voter-requests/own", poll.poll), &request)
+    };
+    let mut answers =
+        vec![ask("post", street), ask("proxy", street), ask("post", &street.repeat(50))];
+
+    let id = poll.list_requests(&poll.chair)[0]["id"].take();
+    let send = |step: &str| {
+        let path = format!("{}/voter-requests/{}/{step}", poll.path, id.as_str().unwrap());
+        poll.chair.request("POST", &path).header("Idempotency-Key", step)
+    };
+    assert!(send("look").send().text.contains(street), "the test looks for the right thing");
+    for address in [&street.repeat(2), street] {
+        let approval = json!({ "address": address, "method": "video" });
+        answers.push(send("approve-address").json(&approval).send());
+    }
+    assert_eq!(Vec::from_iter(answers.iter().map(|one| one.status)), [201, 422, 422, 422, 204]);
+
+    let lists = ["homes", "homes/summary", "doors/lists", "doors/register"];
+    answers.extend(lists.map(|list| poll.chair.get(&format!("{}/{list}", poll.path))));
+    answers.extend([poll.read_audit(), server.get("/metrics")]);
+    drop(poll);
+
+    let person = [("address", street), ("phone", PHONE)];
+    for (at, answer) in answers.iter().enumerate() {
+        assert_not_leaked(&format!("answer {at}"), &answer.text, &person);
+    }
+    assert_not_leaked("the database", &server.raw_database().unwrap(), &person);
+    assert_not_leaked("the log", &server.stop_and_read_log(), &person);
+}
+
+#[test]
 fn no_owner_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
     assert_no_owner_data_leaks(Server::spawn(None));
 }

@@ -54,7 +54,6 @@ pub(crate) fn assert_fully_erased(server: &Server, community: &str) {
          NULL, TRUE, NULL, handed_by, 1, 1, NULL FROM slip_deliveries LIMIT 1;INSERT INTO \
          door_photos SELECT id, poll_id, '' FROM door_visits;INSERT INTO photo_rules SELECT \
          poll_id, 'always' FROM door_visits;INSERT INTO box_ticks SELECT poll_id, number, 1 FROM \
-         door_visits;INSERT INTO ticked_stairs SELECT poll_id, '1', '1', 1, 1 FROM \
          door_visits;INSERT INTO voter_reminders (poll_id, number, due_at, \
          done) SELECT poll_id, number, 1, TRUE FROM door_visits;INSERT INTO stair_reminders \
          SELECT poll_id, '1', '1', 1 FROM door_visits;INSERT INTO voter_requests SELECT id, \

@@ -22,6 +22,7 @@ pub(crate) mod events;
 pub(crate) mod evidence;
 pub(crate) mod filing;
 pub(crate) mod holidays;
+mod homes;
 pub(crate) mod identity_checks;
 pub(crate) mod issues;
 pub(crate) mod meetings;

@@ -126,9 +126,7 @@ fn a_large_voter_list_is_frozen_in_one_request(server: &Server) {
     assert_eq!(freeze().ok(201), frozen, "the stored reply");
     poll.chair.post(&format!("{}/voters", poll.path), &made).problem(409, "voters_frozen");
 
-    let list = |query: &str| {
-        poll.chair.get(&format!("{}/slips/deliveries/list?{query}", poll.path)).ok(200)
-    };
+    let list = |query: &str| poll.chair.get(&format!("{}/homes?{query}", poll.path)).ok(200);
     let all: Value = list("limit=200&building=5");
     assert_eq!(all["items"].as_array().unwrap().len(), 192);
     assert!(
@@ -136,7 +134,7 @@ fn a_large_voter_list_is_frozen_in_one_request(server: &Server) {
             .as_array()
             .unwrap()
             .iter()
-            .all(|slip| slip["state"] == "waiting" && slip["building"] == "5")
+            .all(|home| home["state"] == "waiting" && home["building"] == "5")
     );
     assert!(all["next"].is_null());
 

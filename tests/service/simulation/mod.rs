@@ -116,6 +116,21 @@ fn saved_plans_include_registered_owners_who_vote_unaided() {
     assert_eq!(count("/registered-pass"), 1);
 }
 
+/// A refused errand keeps the invariants too.
+#[test]
+fn saved_plans_include_the_errands_from_the_list_of_homes() {
+    let plan = Plan::parse(include_str!("plans/rare-operations.txt"));
+
+    let trial = try_plan(&plan, Engine::Sqlite);
+    trial.verdict.unwrap();
+
+    let count = |end: &str| {
+        trial.calls.iter().filter(|call| call.path.ends_with(end) && call.status < 300).count()
+    };
+    assert_eq!(["/homes/deliveries", "/call", "/approve-address"].map(count), [1; 3]);
+    assert_eq!(count("/visits"), 3);
+}
+
 fn choose_seeds() -> Range<u64> {
     let Some(range) = read_option("YEPIAO_SEEDS") else {
         let first = std::time::UNIX_EPOCH.elapsed().unwrap().as_secs();

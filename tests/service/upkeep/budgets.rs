@@ -422,7 +422,7 @@ fn photos_and_signatures_from_door_visits_are_subject_to_the_quota(server: &Serv
     let chair = &open.poll.chair;
     let stored =
         || community_usage(&operator, &open.poll.community)["stored_bytes"].as_u64().unwrap();
-    let slip = chair.get(&format!("{}/doors", open.poll.path)).ok(200)["doors"][0]["slip"].clone();
+    let slip = open.poll.find_home(1)["slip"].take();
     let visit = |field: &str, value: Value| {
         let mut body = json!({
             "id": "1".repeat(32),

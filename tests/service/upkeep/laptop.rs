@@ -87,7 +87,8 @@ fn paper_deliveries_are_due_until_only_unknown_owners_are_left() {
     poll.wait(&server, 13 * DAY);
     poll.announce();
     freeze_voters(&poll);
-    assert_eq!(count_undelivered(&poll.chair, &poll.community), 2);
+    assert_eq!(count_undelivered(&poll.chair, &poll.community), 1);
+    assert_eq!(poll.list_numbers(&poll.chair, "mark=undelivered"), [2]);
     assert_omits(&poll.chair.get(&format!("{}/doors/register", poll.path)), &["通知单编号"]);
 
     let teller = poll.appoints("teller");
@@ -114,12 +115,12 @@ fn canvassers_see_which_paper_ballots_have_been_delivered() {
         teller.post(&format!("{}/papers/issue", poll.path), &issue).ok(200);
     }
 
-    let list = poll.chair.get(&format!("{}/doors", poll.path)).ok(200);
-    assert_eq!(list["doors"][0]["state"], "waiting");
-    assert_eq!(list["doors"][1]["state"], "handed_over");
+    let list = poll.list_homes(&poll.chair, "");
+    assert_eq!(list[0]["delivery"], "waiting");
+    assert_eq!(list[1]["delivery"], "handed_over");
 
     // A slip's serial would not match the one on the paper ballot.
-    assert_eq!(list["doors"][0].get("serial"), None);
+    assert_eq!(list[0].get("serial"), None);
     assert_omits(&poll.chair.get(&format!("{}/doors/lists", poll.path)), &["□信箱", "签收人"]);
 }
 

@@ -118,7 +118,7 @@ fn the_package_states_how_the_poll_is_held(server: &Server) {
     let poll = Announced::new(server);
     let view = poll.chair.get(&poll.path).ok(200);
     let expected = format!(
-        r#"{{"ballot":"secret","community":"湖光小区","items":[{{"subject":"property_company","text":"","title":"是否选聘绿园物业","type":"matter"}}],"paper_only":false,"participation_visible":false,"roll":{},"rules":{},"text":"","title":"业主大会","version":3}}"#,
+        r#"{{"ballot":"secret","community":"湖光小区","items":[{{"subject":"property_company","text":"","title":"是否选聘绿园物业","type":"matter"}}],"paper_only":false,"participation_visible":true,"roll":{},"rules":{},"text":"","title":"业主大会","version":3}}"#,
         view["roll"]["digest"], view["rules"]["digest"]
     );
     assert_eq!(

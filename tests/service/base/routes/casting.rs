@@ -239,11 +239,11 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 404,
     },
     RouteCase {
-        method: "GET",
-        path: "/api/v1/communities/{community}/polls/{poll}/voter-requests",
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/approve-address",
         who: Roles(&["chair", "member", "teller", "canvasser"]),
-        body: none,
-        status: 200,
+        body: |_| json!({ "address": "椰林路 5 号", "method": "video" }),
+        status: 404,
     },
     RouteCase {
         method: "POST",

@@ -1,5 +1,5 @@
-//! The routes for door visits and reminders. This poll has no slips, so the casting tests cover the
-//! success cases.
+//! The routes for the list of homes, door visits and reminders. This poll has no slips, so the
+//! voting tests cover the success cases.
 
 use serde_json::json;
 
@@ -11,13 +11,6 @@ const LOOK: &[&str] = &["chair", "member", "supervisor", "canvasser"];
 const VISIT: &[&str] = &["chair", "member", "teller", "canvasser"];
 
 pub(super) const TABLE: &[RouteCase] = &[
-    RouteCase {
-        method: "GET",
-        path: "/api/v1/communities/{community}/polls/{poll}/ticks",
-        who: Roles(SEE),
-        body: none,
-        status: 409,
-    },
     RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/ticks",
@@ -41,7 +34,28 @@ pub(super) const TABLE: &[RouteCase] = &[
     },
     RouteCase {
         method: "GET",
-        path: "/api/v1/communities/{community}/polls/{poll}/doors",
+        path: "/api/v1/communities/{community}/polls/{poll}/homes",
+        who: Roles(SEE),
+        body: none,
+        status: 409,
+    },
+    RouteCase {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/homes/summary",
+        who: Roles(SEE),
+        body: none,
+        status: 409,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/homes/deliveries",
+        who: Roles(VISIT),
+        body: |_| json!({ "voters": [1], "how": "letterbox" }),
+        status: 409,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call",
         who: Roles(SEE),
         body: none,
         status: 409,
@@ -49,7 +63,7 @@ pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/doors/lists",
-        who: Roles(SEE),
+        who: Roles(&["chair", "member", "supervisor", "teller"]),
         body: none,
         status: 409,
     },

@@ -162,13 +162,6 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 409,
     },
     RouteCase {
-        method: "GET",
-        path: "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list",
-        who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
-        body: none,
-        status: 409,
-    },
-    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/opening",
         who: Roles(&["chair"]),

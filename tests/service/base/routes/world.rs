@@ -265,6 +265,7 @@ impl<'s> World<'s> {
         let template = &self.lists.fill(template);
         let template = &self.meetings.fill(template);
         let template = &self.nominations.fill(template).replace("/voters/{number}", "/voters/1");
+        let template = &template.replace("/homes/{number}", "/homes/1");
 
         let role = match template {
             _ if template.ends_with("}/buildings") => "canvasser",

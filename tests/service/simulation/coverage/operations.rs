@@ -48,7 +48,8 @@ const STATE_CHANGING: &str = "
     rolls_answer_namesakes rolls_restore
     rulings_confirm_ruling rulings_propose_ruling rulings_upload_order rulings_withdraw_ruling
     sessions_close sessions_open
-    slips_deliver slips_draft_delivery_notice slips_record_visit slips_reissue slips_send
+    slips_deliver slips_deliver_to_homes slips_draft_delivery_notice slips_record_visit
+    slips_reissue slips_send
     slips_set_photo_rule slips_take_back slips_void slips_withdraw_visit
     staff_assign staff_invite_somebody staff_remove staff_remove_company_staff staff_reset
     staff_withdraw
@@ -62,7 +63,7 @@ const STATE_CHANGING: &str = "
     voting_ask_challenge voting_ask_for_code voting_attest voting_begin voting_cast_ballot
     voting_collect_check voting_confirm voting_confirm_owner
     voting_create_own_request voting_decline_owner voting_deliver_links voting_enter_ticks
-    voting_finish_request
+    voting_approve_address voting_finish_request
     voting_release voting_remind_stair voting_renew voting_request_by_address voting_request_check
     voting_request_reminder voting_revoke_checks voting_send_code
     voting_hand_in_receipt voting_take_out voting_use_check
@@ -75,7 +76,7 @@ const READ_ONLY: &str = "
     nominations_look notices_preview_entry objections_look objections_look_at_ballots papers_forms
     papers_look_up_envelope polls_preview_step rolls_list_namesakes slips_code slips_print slips_sheet staff_contact
     trustees_look units_effects units_look voting_look_up_owner
-    voting_look_up_voter voting_show_callbacks
+    slips_look_up_numbers voting_look_up_voter voting_show_callbacks
 ";
 
 const MIN_STATE_CHANGING: usize = 140;

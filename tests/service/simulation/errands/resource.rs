@@ -127,10 +127,10 @@ impl Scene<'_> {
         json!({ "unit": self.bystander.unit, "name": self.bystander.name })
     }
 
-    /// The bystander's entry in the list of households, which has her voter number.
+    /// The bystander's entry in the list of homes, which has her voter number.
     pub(super) fn bystander_door(&self) -> Option<Value> {
-        let list = self.poll_as(Actor::Chair).get("/doors")?;
-        self.find_bystander(&list["doors"])
+        let list = self.poll_as(Actor::Chair).get("/homes?limit=200")?;
+        self.find_bystander(&list["items"])
     }
 
     pub(super) fn find_bystander(&self, list: &Value) -> Option<Value> {

@@ -11,6 +11,9 @@ use crate::simulation::client::Stage::Voting;
 use crate::simulation::client::{items, text};
 use crate::simulation::scene::Scene;
 use crate::simulation::world::BYSTANDER;
+use crate::support::values::merge;
+
+const POSTAL_ADDRESS: &str = "海南省海口市椰林路 5 号";
 
 pub(super) const ERRANDS: &[Errand] = &[
     errand("abandoned-voting-page", &[Voting], abandon_voting_page),
@@ -20,7 +23,8 @@ pub(super) const ERRANDS: &[Errand] = &[
     errand("callback-request", WHILE_BALLOTS_ARE_OUT, request_callback),
 ];
 
-/// The bystander has lost her slip, and is out when its replacement is first brought.
+/// The bystander has lost her slip, and is out when its replacement is first brought. She turns out
+/// to live elsewhere, and says on the phone that she will not take part.
 fn visit_door(scene: &Scene<'_>) -> Option<()> {
     let poll = scene.poll_as(Chair);
     let door = scene.bystander_door()?;
@@ -28,21 +32,25 @@ fn visit_door(scene: &Scene<'_>) -> Option<()> {
     poll.post("/doors/photo-rule", &json!({ "photo_rule": "unsigned" }));
     poll.post("/reminders", &json!({ "building": door["building"], "stair": door["stair"] }));
 
-    let now = scene.client.now();
-    let visit = json!({
-        "id": format!("{:032x}", now.as_millisecond()),
-        "number": door["number"],
-        "outcome": "nobody_home",
-        "at": now.to_string(),
-    });
-    poll.by(Member).post("/visits", &visit);
+    let visit = |position: u8, outcome: &str| {
+        let now = scene.client.now();
+        let id = json!(format!("{:030x}{position:02x}", now.as_millisecond()));
+        let visit = json!({ "id": id, "number": door["number"], "outcome": outcome, "at": now.to_string() });
+        poll.by(Member).post("/visits", &visit);
+        poll.child("/visits", &id)
+    };
+    let failed_visit = visit(0, "nobody_home");
 
     if let Some(draft) = poll.post_empty("/doors/notice") {
         poll.child("/notices", &draft["notice"]).latest().delete("");
     }
 
-    poll.child("/visits", &visit["id"]).post_empty("/take-back");
-    deliver_slip(scene)?;
+    failed_visit.post_empty("/take-back");
+    poll.post("/homes/deliveries", &json!({ "voters": [door["number"]], "how": "letterbox" }))?;
+
+    visit(1, "away");
+    poll.child("/homes", &door["number"]).post_empty("/call");
+    visit(2, "declined");
     Some(())
 }
 
@@ -117,6 +125,8 @@ fn request_callback(scene: &Scene<'_>) -> Option<()> {
 
     let callback = json!({ "unit": scene.bystander.unit, "way": "proxy", "phone": "13704310004" });
     public.post("/voter-requests/own", &callback);
+    let by_post = json!({ "way": "post", "phone": "13704310005", "address": POSTAL_ADDRESS });
+    public.post("/voter-requests/own", &merge(callback, &by_post));
 
     finish_requests(scene)
 }
@@ -124,9 +134,14 @@ fn request_callback(scene: &Scene<'_>) -> Option<()> {
 fn finish_requests(scene: &Scene<'_>) -> Option<()> {
     let poll = scene.poll_as(Chair);
 
-    for listed in poll.get("/voter-requests")?["items"].as_array()? {
+    let list = poll.get("/homes?mark=requested")?;
+    for listed in items(&list["items"]).iter().flat_map(|home| items(&home["requests"])) {
         let request = poll.child("/voter-requests", &listed["id"]);
         request.post_empty("/look");
+        if items(&listed["ways"]).contains(&json!("post")) {
+            request
+                .post("/approve-address", &json!({ "address": POSTAL_ADDRESS, "method": "video" }));
+        }
         request.post_empty("/done");
     }
 

@@ -13,21 +13,25 @@ pub(super) const ERRANDS: &[Errand] = &[
     errand("ticks-removed", WHILE_BALLOTS_ARE_OUT, remove_ticks),
 ];
 
-fn enter(scene: &Scene<'_>, change: &str, pick: fn(&Value) -> Value) -> Option<()> {
+/// Ticks or unticks the owners who vote on paper, those who vote online and those who never vote.
+fn change_every_flat(scene: &Scene<'_>, change: &str) -> Option<()> {
     let poll = scene.poll_as(Member);
-    for stair in items(&poll.get("/ticks")?["stairs"]) {
-        let entry =
-            json!({ "building": stair["building"], "stair": stair["stair"], change: pick(stair) });
+    let list = poll.get("/homes?limit=200")?;
+    let is_beside = |one: &Value, next: &Value| {
+        one["building"] == next["building"] && one["stair"] == next["stair"]
+    };
+
+    for homes in items(&list["items"]).chunk_by(is_beside) {
+        let known = homes.iter().filter(|home| home["is_owner_unknown"] != true);
+        let numbers: Vec<_> = known.map(|home| &home["number"]).collect();
+        let entry = json!({ "building": homes[0]["building"], "stair": homes[0]["stair"], change: numbers });
         poll.post("/ticks", &entry)?;
     }
     Some(())
 }
 
-/// This ticks the owners who vote on paper, those who vote online and those who never vote.
 fn tick_every_flat(scene: &Scene<'_>) -> Option<()> {
-    enter(scene, "tick", |stair| {
-        items(&stair["flats"]).iter().map(|flat| flat["number"].clone()).collect()
-    })
+    change_every_flat(scene, "tick")
 }
 
 fn tick_bystander(scene: &Scene<'_>) -> Option<()> {
@@ -40,5 +44,5 @@ fn tick_bystander(scene: &Scene<'_>) -> Option<()> {
 
 fn remove_ticks(scene: &Scene<'_>) -> Option<()> {
     tick_every_flat(scene);
-    enter(scene, "untick", |stair| stair["ticked"].clone())
+    change_every_flat(scene, "untick")
 }

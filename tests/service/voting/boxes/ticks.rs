@@ -8,6 +8,7 @@ use crate::builders::identity_checks::write_roll;
 use crate::builders::{find_task, later, list_kinds, read_list};
 use crate::prelude::*;
 use crate::support::assertions::assert_contains;
+use crate::support::exports::{rows, saves};
 
 const FLATS_PER_STAIRWELL: usize = 25;
 
@@ -40,6 +41,10 @@ impl Team<'_> {
         self.get("turnout")["estimate"].clone()
     }
 
+    fn list_homes(&self, query: &str) -> Vec<i64> {
+        self.open.poll.list_numbers(self.person(Who::Issuer), query)
+    }
+
     fn read_tasks(&self) -> Value {
         read_list(self.person(Who::Chair), &self.open.poll.community)
     }
@@ -63,42 +68,44 @@ fn ticks_give_the_estimate_that_tasks_and_visits_follow(server: &Server) {
     assert_eq!(list_kinds(&tasks).first(), Some(&"enter_ticks"));
     assert!(!tasks.to_string().contains("还差 45"), "{tasks}");
     assert!(!list_kinds(&tasks).contains(&"extend_voting"));
-    assert_eq!(team.read_estimate()["coverage"], "unknown");
+    let estimate = json!({ "took_part": weight(4), "ticked": 0, "papers_out": 69 });
+    assert_eq!(team.read_estimate(), estimate);
     assert_eq!(server.get(&team.open.path("turnout")).ok(200)["coverage"], "unknown");
 
     // Voters 2 to 5 are both recorded and ticked.
     team.enter_ticks("1", "tick", 1..=25).ok(204);
-    assert_eq!(team.read_estimate()["coverage"], "unknown");
+    assert_eq!(team.read_estimate()["ticked"], 21);
     team.enter_ticks("2", "tick", 26..=46).ok(204);
     team.enter_ticks("2", "untick", 46..=46).ok(204);
-    assert_eq!(team.read_estimate()["coverage"], "partial");
     let tasks = team.read_tasks();
-    assert_eq!(list_kinds(&tasks)[..2], ["enter_ticks", "remind_voters"]);
-    assert_contains(&tasks.to_string(), &["还有 1 个单元没有算上", "估计最多还差 4 人"]);
+    assert_eq!(list_kinds(&tasks).first(), Some(&"remind_voters"));
+    assert_contains(&tasks.to_string(), &["另有 28 户的纸质选票还在外面", "还差 4 人"]);
 
     // This is voter 1's second flat.
     team.enter_ticks("3", "tick", 1..=1).ok(204);
     let estimated = json!({ "people": 45, "area": 46 * 8000 });
     let voting = &team.get("road")["voting"];
     assert_eq!(voting["took_part"], weight(4));
-    assert_eq!(voting["estimate"]["took_part"], estimated);
-    assert_eq!(voting["estimate"]["coverage"], "complete");
+    assert_eq!(
+        voting["estimate"],
+        json!({ "took_part": estimated, "ticked": 41, "papers_out": 28 })
+    );
     assert_eq!(team.get("turnout")["stairs"][1]["estimated"], weight(20));
     let by_day = team.get("turnout/days");
     let today = by_day["days"].as_array().unwrap().last().unwrap();
     assert_eq!([&today["took_part"], &today["estimated"]], [&weight(4), &estimated]);
-    assert_eq!(by_day["caught_up_on"], today["day"]);
 
     let tasks = team.read_tasks();
     assert_eq!(
         find_task(&tasks, "remind_voters")["title"]["zh"],
-        "估计还差 4 人、266.67 ㎡，请安排上门提醒"
+        "还差 4 人、266.67 ㎡，请安排上门提醒"
     );
     assert!(list_kinds(&tasks).contains(&"extend_voting"));
     assert!(!list_kinds(&tasks).contains(&"enter_ticks"));
 
-    assert_eq!(team.get("doors")["returned"], json!(Vec::from_iter(1..=45)));
-    let visits = team.read_page("doors/lists");
+    assert_eq!(team.list_homes("state=took_part"), [2, 3, 4, 5]);
+    assert_eq!(team.list_homes("state=open"), Vec::from_iter(46..=73));
+    let visits = team.read_page("doors/lists?open=true");
     assert_eq!(visits.matches("□无人").count(), 28);
     assert!(visits.contains("<td>146</td>") && !visits.contains("<td>145</td>"), "{visits}");
 
@@ -121,12 +128,18 @@ fn every_stairwell_list_names_both_flats_of_one_owner(server: &Server) {
     assert_contains(&team.read_page("ticks/sheet"), &["□101", "□999"]);
 
     team.enter_ticks("2", "tick", 1..=1).ok(204);
-    let stairs = &team.get("ticks")["stairs"];
-    assert_eq!([&stairs[0]["ticked"], &stairs[1]["ticked"]], [&json!([1]); 2]);
+    assert_eq!(team.list_homes("state=seen_at_box"), [1]);
+    assert_eq!(team.open.poll.find_home(1)["other_flats"][0]["room"], "999");
+    let shared = team.get("homes/summary")["shared_flats"].take();
+    let describe = |flat: &Value| json!([flat["number"], flat["address"]["room"], flat["is_main"]]);
+    assert_eq!(
+        Vec::from_iter(shared.as_array().unwrap().iter().map(describe)),
+        [json!([1, "101", true]), json!([1, "999", false])]
+    );
     assert_eq!(team.read_estimate()["took_part"], json!({ "people": 1, "area": 16000 }));
 
     team.enter_ticks("2", "tick", 2..=2).problem(422, "field_invalid");
-    team.enter_ticks("9", "tick", 2..=2).problem(404, "not_found");
+    team.enter_ticks("9", "tick", 2..=2).problem(422, "field_invalid");
 }
 
 fn ticks_without_an_envelope_are_shown_and_disclosed_but_raise_no_doubt(server: &Server) {
@@ -138,6 +151,8 @@ fn ticks_without_an_envelope_are_shown_and_disclosed_but_raise_no_doubt(server: 
     team.enter_ticks("1", "tick", 1..=6).ok(204);
     team.enter_ticks("1", "untick", 1..=1).ok(204);
     team.enter_ticks("1", "untick", 5..=5).problem(409, "tick_locked");
+    let is_locked = |number| team.open.poll.find_home(number)["is_tick_locked"] == true;
+    assert_eq!([5, 6].map(is_locked), [true, false]);
 
     team.confirm(&team.seal(BOX, 4));
     team.enter_ticks("1", "untick", 6..=6).problem(409, "ticks_closed");
@@ -167,7 +182,7 @@ fn a_tick_gives_way_to_a_rejected_envelope_and_never_blocks_a_replacement(server
 
     team.receive(&team.serials[0], "unsigned").ok(200);
     assert_eq!(team.read_estimate()["took_part"], weight(1));
-    assert_eq!(team.get("doors")["returned"], json!([2]));
+    assert_eq!(team.list_homes("state=seen_at_box"), [2]);
 
     assert_eq!(team.receive(&team.reissue(1), "sound").ok(200)["fate"], "valid");
     assert_eq!(team.read_estimate()["took_part"], weight(1));
@@ -180,7 +195,8 @@ fn a_poll_without_boxes_has_no_ticks_or_estimate(server: &Server) {
 
     team.enter_ticks("1", "tick", 2..=2).problem(409, "ticks_closed");
     assert_eq!(team.read_estimate(), Value::Null);
-    assert_eq!(team.get("doors").get("returned"), None);
+    assert_eq!(team.get("homes/summary")["tick_stage"], "no_boxes");
+    assert_eq!(team.list_homes("action=visit"), [2, 3]);
     assert_eq!(server.get(&team.open.path("turnout")).ok(200).get("coverage"), None);
     assert_eq!(
         find_task(&team.read_tasks(), "remind_voters")["title"]["zh"],
@@ -188,7 +204,39 @@ fn a_poll_without_boxes_has_no_ticks_or_estimate(server: &Server) {
     );
 }
 
+fn the_turnout_spreadsheet_has_the_ticks_and_the_delivered_ballots(server: &Server) {
+    let team = start_with_stairwells(server, 27);
+    team.receive(&team.serials[25], "sound").ok(200);
+    team.enter_ticks("2", "tick", 26..=27).ok(204);
+
+    let sheet = rows(&saves(team.person(Who::Chair), &team.path("turnout")));
+    let read = |heading: &str| {
+        let column = sheet[0].iter().position(|cell| cell == heading).unwrap();
+        [sheet[1][column].as_str(), sheet[2][column].as_str()]
+    };
+    assert_eq!(read("已投人数"), ["0", "1"]);
+    assert_eq!(read("已投和已投箱人数"), ["0", "2"]);
+    assert_eq!(read("已投和已投箱面积"), ["0", "160"]);
+    assert_eq!(read("通知单已送达"), ["25", "2"]);
+}
+
+fn a_flat_whose_owner_is_unknown_cannot_be_ticked(server: &Server) {
+    let roll = "楼栋,单元,房号,专有面积,权利人姓名\n1,1,101,80.00,不详\n1,1,102,80.00,李秀英\n";
+    let issue = json!({ "box_names": [BOX], "handed": true });
+    let mut team = Team::announce_for_roll(server, roll, issue, |poll| poll.prepares());
+    team.begin_voting();
+
+    team.enter_ticks("1", "tick", 1..=2).problem(409, "owner_unknown");
+    assert_eq!(team.read_estimate()["took_part"], weight(0));
+
+    let home = team.open.poll.find_home(1);
+    assert_eq!([&home["is_owner_unknown"], &home["action"]], [&json!(true), &json!("visit")]);
+    assert_eq!(team.list_homes("action=tick"), [2]);
+}
+
 stories!(
+    the_turnout_spreadsheet_has_the_ticks_and_the_delivered_ballots,
+    a_flat_whose_owner_is_unknown_cannot_be_ticked,
     ticks_give_the_estimate_that_tasks_and_visits_follow,
     every_stairwell_list_names_both_flats_of_one_owner,
     ticks_without_an_envelope_are_shown_and_disclosed_but_raise_no_doubt,

@@ -3,6 +3,7 @@
 use crate::builders::deliveries::{assign_buildings, deliveries_path, delivery_row};
 use crate::builders::{Voter, find_voter_by_room};
 use crate::prelude::*;
+use crate::support::values::text;
 
 fn record_delivery(open: &Open<'_>, staff: &Person<'_>, voter: &Voter, how: &str) -> Answer {
     staff.post(&deliveries_path(open, ""), &json!({ "serial": voter.serial, "how": how }))
@@ -187,31 +188,31 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
     );
 
     // The list of pending deliveries is paginated and omits void slips.
-    let rooms = |person: &Person<'_>, query: &str| -> Vec<String> {
-        let mut rooms = Vec::new();
-        let mut cursor = String::new();
-        loop {
-            let page = person
-                .get(&deliveries_path(&open, &format!("/list?limit=1{query}{cursor}")))
-                .ok(200);
-            rooms.extend(
-                page["items"]
-                    .as_array()
-                    .unwrap()
-                    .iter()
-                    .map(|row| row["room"].as_str().unwrap().to_owned()),
-            );
-            let Some(next) = page["next"].as_str() else { return rooms };
-            cursor = format!("&cursor={next}");
-        }
-    };
+    let rooms =
+        |person: &Person<'_>, query: &str| -> Vec<String> {
+            let mut rooms = Vec::new();
+            let mut cursor = String::new();
+            loop {
+                let path = format!("{}/homes?limit=1{query}{cursor}", open.poll.path);
+                let page = person.get(&path).ok(200);
+                rooms.extend(page["items"].as_array().unwrap().iter().map(|row| {
+                    ["building", "stair", "room"].map(|part| text(&row[part])).join("-")
+                }));
+                let Some(next) = page["next"].as_str() else { return rooms };
+                cursor = format!("&cursor={next}");
+            }
+        };
 
     assert_eq!(rooms(&canvasser, ""), ["1-1-101", "1-1-102"]);
-    assert_eq!(rooms(&canvasser, "&waiting=true"), ["1-1-102"]);
-    assert_eq!(rooms(chair, "&waiting=true&building=2%E5%8F%B7%E6%A5%BC&stair=1"), ["2-1-101"]);
+    assert_eq!(rooms(&canvasser, "&action=deliver_slip"), ["1-1-102"]);
+    assert_eq!(
+        rooms(chair, "&action=deliver_slip&building=2%E5%8F%B7%E6%A5%BC&stair=1"),
+        ["2-1-101"]
+    );
     assert_eq!(delivery_row(&open, gone)["state"], "void");
+    assert_eq!(rooms(chair, "&action=replace_slip"), ["2-1-102"]);
     retract_delivery(&open, chair, &first).ok(204);
-    assert_eq!(rooms(&canvasser, "&waiting=true"), ["1-1-101", "1-1-102"]);
+    assert_eq!(rooms(&canvasser, "&action=deliver_slip"), ["1-1-101", "1-1-102"]);
 
     // A slip sent by SMS needs no delivery.
     let sent = chair
@@ -219,7 +220,7 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
         .send();
     assert!(sent.status < 300, "{}", sent.text);
     assert_eq!(
-        (delivery_row(&open, own)["state"].clone(), rooms(&canvasser, "&waiting=true")),
+        (delivery_row(&open, own)["state"].clone(), rooms(&canvasser, "&action=deliver_slip")),
         (json!("sent"), vec!["1-1-102".to_owned()])
     );
 }

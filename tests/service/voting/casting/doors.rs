@@ -15,8 +15,8 @@ fn path(open: &Open<'_>, rest: &str) -> String {
     format!("{}/{rest}", open.poll.path)
 }
 
-fn doors(open: &Open<'_>) -> Value {
-    open.poll.chair.get(&path(open, "doors")).ok(200)
+fn count_unreachable(open: &Open<'_>) -> Value {
+    open.poll.summarise_homes(&open.poll.chair)["unreachable"].take()
 }
 
 /// Builds a visit as reported by a phone whose clock is years ahead.
@@ -81,12 +81,9 @@ fn a_request_made_at_the_door_is_a_task_until_it_is_fulfilled(server: &Server) {
     record_visit(2, 1, "wants_help");
     assert_eq!(count_requests(), Some(json!(2)));
 
-    let got_paper = || {
-        open.poll.chair.get(&path(open, "doors")).ok(200)["doors"][0]["visits"][0]["got_paper"]
-            == true
-    };
+    let got_paper = || open.poll.find_home(1)["visits"][0]["got_paper"] == true;
     let is_printed =
-        || open.poll.chair.get(&path(open, "doors/lists")).text.contains("，要纸质选票");
+        || open.poll.chair.get(&path(open, "doors/lists")).text.contains("<td>要纸质选票");
     assert!(!got_paper());
     assert!(is_printed());
     desk.gives(0);
@@ -117,13 +114,13 @@ fn a_delivery_reported_by_two_phones_is_recorded_once(server: &Server) {
     let first = open.poll.appoints("canvasser");
     let second = open.poll.appoints("teller");
     assign_buildings(&open, &first, &json!(["1栋"]));
-    let own = first.get(&path(&open, "doors")).ok(200)["doors"].clone();
-    assert_eq!(own.as_array().unwrap().len(), 2);
+    let own = open.poll.list_homes(&first, "");
+    assert_eq!(own.len(), 2);
     first.post(&visits, &visit(9, 3, "refused")).problem(403, "other_building");
 
     let handed = |id| with_field(visit(id, 1, "in_person"), "slip", own[0]["slip"].clone());
     let door = first.post(&visits, &handed(1)).ok(200);
-    assert_eq!(door["state"], "handed_over");
+    assert_eq!(door["delivery"], "handed_over");
     assert!(
         door["visits"][0]["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap()
             <= server.now()
@@ -140,11 +137,11 @@ fn a_delivery_reported_by_two_phones_is_recorded_once(server: &Server) {
     assert_eq!(retract_visit(&open, &first, 1).ok(200), door);
     assert_eq!(first.post(&visits, &handed(1)).ok(200), door, "a late copy does not bring it back");
     assert_eq!(
-        (&door["state"], &door["visits"][0]["conflicts"]),
+        (&door["delivery"], &door["visits"][0]["conflicts"]),
         (&json!("handed_over"), &json!(false))
     );
     assert_eq!(delivery_row(&open, voter)["deliveries"][1]["handed_by"], json!(second.id));
-    assert_eq!(retract_visit(&open, chair, 2).ok(200)["state"], "waiting");
+    assert_eq!(retract_visit(&open, chair, 2).ok(200)["delivery"], "waiting");
 
     // The second report also takes over when a delivery is retracted in the staff console.
     first.post(&visits, &handed(5)).ok(200);
@@ -155,7 +152,7 @@ fn a_delivery_reported_by_two_phones_is_recorded_once(server: &Server) {
     );
     chair.post(&path(&open, &wrong), &json!({ "because": "other" })).ok(204);
     assert_eq!(delivery_row(&open, voter)["deliveries"][3]["handed_by"], json!(second.id));
-    assert_eq!(retract_visit(&open, chair, 6).ok(200)["state"], "waiting");
+    assert_eq!(retract_visit(&open, chair, 6).ok(200)["delivery"], "waiting");
 
     // A failed delivery also counts as handling the slip.
     let neighbour = &open.voters[1];
@@ -166,7 +163,7 @@ fn a_delivery_reported_by_two_phones_is_recorded_once(server: &Server) {
     // the old slip usable again.
     chair.post(&path(&open, "voters/1/slip"), &json!({ "because": "lost" })).ok(204);
     assert!(first.post(&visits, &handed(4)).text.contains("slip_void"));
-    assert!(own[0]["serial"].is_string() && doors(&open)["doors"][0]["serial"].is_null());
+    assert!(own[0]["serial"].is_string() && open.poll.find_home(1)["serial"].is_null());
 }
 
 fn revoking_a_role_ends_its_permissions_in_a_poll(server: &Server) {
@@ -225,7 +222,7 @@ fn the_delivery_register_lists_recipients_attempts_and_the_public_notice(server:
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let visits = path(&open, "visits");
-    let all = doors(&open)["doors"].clone();
+    let all = open.poll.list_homes(chair, "");
     let draft = || chair.request("POST", &path(&open, "doors/notice")).send();
     draft().problem(409, "nobody_unreachable");
     chair.post(&path(&open, "doors/photo-rule"), &json!({ "photo_rule": "unsigned" })).ok(204);
@@ -279,9 +276,9 @@ fn the_delivery_register_lists_recipients_attempts_and_the_public_notice(server:
     text["parts"][0]["text"] = json!("请来领取表决票");
     assert!(text["parts"][3]["text"].as_str().unwrap().ends_with("\n2-1-101"), "{text}");
     chair.put(&notice, "\"2\"", &notices::filled(&text, &json!(["A"]))).ok(200);
-    assert_eq!(doors(&open)["unreachable"], 1);
+    assert_eq!(count_unreachable(&open), 1);
     notices::request_freeze(chair, &notice, "\"3\"").ok(200);
-    assert_eq!(doors(&open)["unreachable"], 0);
+    assert_eq!(count_unreachable(&open), 0);
 
     assert!(!read_register(&open).contains("公告送达"), "it does not hang yet");
     assert_eq!(count_undelivered(chair, &open.poll.community), 2);

@@ -140,16 +140,10 @@ fn a_slip_whose_message_failed_is_marked_as_not_sent(server: &Server) {
     let open = Open::new(server, 4);
     let remote_voter = find_voter_by_room(&open, "1-1-101").number;
     let chair = advance_to_noon(server, &open.poll.chair);
-    let deliveries =
-        |rest: &str| chair.get(&format!("{}/slips/deliveries{rest}", open.poll.path)).ok(200);
-    let state = || {
-        let rows = deliveries("/list");
-        rows["items"].as_array().unwrap().iter().find(|row| row["number"] == remote_voter).unwrap()
-            ["state"]
-            .clone()
-    };
+    let state = || open.poll.list_homes(&chair, "")[0]["delivery"].take();
     let stair = || {
-        let stairs = deliveries("")["stairs"].clone();
+        let path = format!("{}/slips/deliveries", open.poll.path);
+        let stairs = chair.get(&path).ok(200)["stairs"].take();
         [&stairs[0]["sent"], &stairs[0]["not_sent"]].map(|count| count.as_u64().unwrap())
     };
 

@@ -35,14 +35,8 @@ fn list_own_requests(open: &Open<'_>, unit: &Value, name: &str, phone: &str) -> 
 }
 
 fn find_door(open: &Open<'_>, staff: &Person<'_>) -> Value {
-    let doors = staff.get(&format!("{}/doors", open.poll.path)).ok(200)["doors"].take();
-    doors
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|door| door["building"] == "1" && door["room"] == "101")
-        .unwrap()
-        .clone()
+    let mut homes = open.poll.list_homes(staff, "building=1").into_iter();
+    homes.find(|home| home["room"] == "101").unwrap()
 }
 
 fn visit(open: &Open<'_>, staff: &Person<'_>, id: u8, outcome: &str) {
@@ -65,7 +59,7 @@ fn take_back_visit(open: &Open<'_>, staff: &Person<'_>, id: u8) {
 }
 
 fn list_pending(open: &Open<'_>) -> Value {
-    open.poll.chair.get(&format!("{}/voter-requests", open.poll.path)).ok(200)["items"].take()
+    open.poll.list_requests(&open.poll.chair).into()
 }
 
 fn act_on_request(open: &Open<'_>, request: &Value, act: &str) -> Answer {
@@ -111,7 +105,20 @@ fn a_replacement_slip_can_be_tracked_from_request_to_delivery(server: &Server) {
     let tasks =
         open.poll.chair.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
     assert_eq!(find_task(&tasks, "voter_requests")["due"], tomorrow.to_string());
-    let at_door = |state| json!([{ "wants": "slip", "state": state, "away": false, "due": due }]);
+    let waiting = list_pending(&open)[0].take();
+    let at_door = |state| {
+        json!([{
+            "id": waiting["id"],
+            "wants": "slip",
+            "state": state,
+            "ways": ["slip"],
+            "with_slip": false,
+            "away": false,
+            "has_address": false,
+            "since": request["since"],
+            "due": due
+        }])
+    };
     assert_eq!(find_door(&open, &canvasser)["requests"], at_door("waiting"));
 
     // A browser that has lost its ticket asks again.
@@ -213,7 +220,7 @@ fn a_last_minute_paper_request_is_due_at_closing_and_its_issue_time_is_private(s
     assert_eq!(list_own_requests(&open, &flat(), "业主甲", PHONE), json!([own]));
 }
 
-fn voting_changes_neither_a_request_nor_the_door_list(server: &Server) {
+fn voting_does_not_change_a_request(server: &Server) {
     let open = Open::new(server, 2);
     let voter = find_voter_by_room(&open, "1-1-101");
     let witness = open.poll.appoints("teller");
@@ -225,11 +232,10 @@ fn voting_changes_neither_a_request_nor_the_door_list(server: &Server) {
         .ok(201);
     assert_eq!(list_pending(&open)[0]["with_slip"], true);
 
-    let snapshot = || {
-        (read_by_ticket(&open, &created), find_door(&open, &open.poll.chair), list_pending(&open))
-    };
+    let snapshot =
+        || (read_by_ticket(&open, &created), find_door(&open, &open.poll.chair)["requests"].take());
     let before = snapshot();
-    assert_eq!(before.1["requests"][0]["wants"], "paper");
+    assert_eq!(before.1[0]["wants"], "paper");
     open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201);
     assert_eq!(snapshot(), before);
 }
@@ -256,8 +262,10 @@ fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Ser
     assert_eq!(read_by_ticket(&open, &by_post), by_post["request"]);
     let pending = list_pending(&open)[0].take();
     assert_eq!(pending["ways"], json!(["post", "proxy"]));
-    let callbacks =
-        json!([{ "way": "post", "phone": NEW_PHONE }, { "way": "proxy", "phone": "+14155550100" }]);
+    let callbacks = json!([
+        { "way": "post", "phone": NEW_PHONE, "is_address_approved": false },
+        { "way": "proxy", "phone": "+14155550100", "is_address_approved": false }
+    ]);
     assert_eq!(act_on_request(&open, &pending, "look").ok(200)["callbacks"], callbacks);
 
     let log = open.poll.read_audit();
@@ -303,7 +311,7 @@ stories!(
     a_replacement_slip_can_be_tracked_from_request_to_delivery,
     a_visit_fulfils_a_request_and_retracting_it_reopens_the_request,
     a_last_minute_paper_request_is_due_at_closing_and_its_issue_time_is_private,
-    voting_changes_neither_a_request_nor_the_door_list,
+    voting_does_not_change_a_request,
     an_absent_owners_callback_number_is_retained_until_the_poll_ends,
     only_request_methods_that_the_poll_allows_are_offered
 );

@@ -19,19 +19,13 @@ fn request_with_slip(open: &Open<'_>, voter: usize, wants: &str) -> Answer {
     open.server.post(&open.path("voter-requests/own"), &json!({ "session": session, "way": wants }))
 }
 
-fn list_requests(poll: &Announced<'_>, person: &Person<'_>) -> Vec<Value> {
-    person.get(&format!("{}/voter-requests", poll.path)).ok(200)["items"]
-        .as_array()
-        .unwrap()
-        .clone()
-}
-
 /// Returns the chair's pending requests as sorted lines such as `1-101 paper`.
 fn pending_requests(poll: &Announced<'_>) -> Vec<String> {
     let line = |item: &Value| {
-        format!("{}-{} {}", item["building"], item["room"], item["wants"]).replace('"', "")
+        format!("{}-{} {}", item["home"]["building"], item["home"]["room"], item["wants"])
+            .replace('"', "")
     };
-    let mut lines: Vec<String> = list_requests(poll, &poll.chair).iter().map(line).collect();
+    let mut lines: Vec<String> = poll.list_requests(&poll.chair).iter().map(line).collect();
     lines.sort();
     lines
 }
@@ -55,13 +49,13 @@ fn a_slip_request_reaches_staff_once_and_does_not_void_the_slip(server: &Server)
     let mut open = Open::new(server, 4);
     assert_eq!(task(&open.poll.chair), None);
     request_by_address(&open, "1号楼", "１０１", "paper").ok(204);
-    let first = list_requests(&open.poll, &open.poll.chair).remove(0);
-    assert_eq!((&first["name"], &first["with_slip"]), (&json!("业**"), &json!(false)));
+    let first = open.poll.list_requests(&open.poll.chair).remove(0);
+    assert_eq!((&first["home"]["name"], &first["with_slip"]), (&json!("业**"), &json!(false)));
 
     open.poll.wait(server, 3600);
     request_with_slip(&open, 0, "paper").ok(201);
     request_by_address(&open, "1", "101", "paper").ok(204);
-    let again = list_requests(&open.poll, &open.poll.chair).remove(0);
+    let again = open.poll.list_requests(&open.poll.chair).remove(0);
     assert_eq!(
         (&again["id"], &again["since"], &again["with_slip"]),
         (&first["id"], &first["since"], &json!(true))
@@ -93,7 +87,7 @@ fn a_slip_request_reaches_staff_once_and_does_not_void_the_slip(server: &Server)
         .post(&invitations, &json!({ "role": "canvasser", "buildings": ["2"] }))
         .ok(201);
     let canvasser = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
-    let own = list_requests(&open.poll, &canvasser);
+    let own = open.poll.list_requests(&canvasser);
     assert_eq!((own.len(), &task(&canvasser).unwrap()["count"]), (1, &json!(1)));
 
     let done = |request: &Value| {
@@ -164,7 +158,7 @@ fn a_request_closes_when_it_is_fulfilled(server: &Server) {
     assert_eq!(count(), 1);
 
     cast_vote(open, &desk.tellers[1], 2);
-    assert_eq!(count(), 1, "a request that left the list would show the vote");
+    assert_eq!(count(), 1, "the request's public status would show the vote");
 }
 
 fn requests_by_address_do_not_reveal_who_has_voted(server: &Server) {

@@ -201,7 +201,7 @@ fn staff_console_lists_load_quickly() {
 
     let mut asked: Vec<String> = paths("/api/v1/communities/{community}", Some("count"));
     asked.extend(
-        ["/slips/deliveries/list", "/slips/deliveries", "/turnout", "/road"]
+        ["/homes", "/homes/summary", "/slips/deliveries", "/turnout", "/road"]
             .map(|rest| format!("/api/v1/communities/{{community}}/polls/{{poll}}{rest}")),
     );
     for path in asked {

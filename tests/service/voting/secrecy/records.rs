@@ -80,7 +80,7 @@ fn a_new_poll_announces_how_owners_vote(server: &Server) {
 
     let package = server.get(&format!("{public}/package.json")).ok(200);
     let fields = ["version", "paper_only", "ballot", "participation_visible"];
-    assert_eq!(json!(fields.map(|field| &package[field])), json!([3, false, "secret", false]));
+    assert_eq!(json!(fields.map(|field| &package[field])), json!([3, false, "secret", true]));
     assert!(server.get(&format!("{public}/rules.toml")).text.contains("\nschema = 2\n"));
 }
 

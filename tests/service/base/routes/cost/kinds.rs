@@ -21,11 +21,11 @@ pub(super) const MEASURED: &str = "
     public_public_list public_public_rules public_raise public_request_owner_code public_roll public_roll_corrections public_show
     public_remove_owner_phone public_resume_owners public_show_owner_home
     public_show_committee public_show_estate public_show_public_entry public_steps_taken
-    rolls_changes rolls_list rolls_list_overlaps rolls_voters slips_list terms_list_terms
+    rolls_changes rolls_list rolls_list_overlaps rolls_voters slips_list_homes terms_list_terms
     public_show_sms_state staff_show_account_warnings system_list_estate_usage system_list_sign_ins system_show_checks
     system_show_usage
     units_buildings units_card units_list units_put_flat units_show_flat
-    voting_ask_challenge voting_attest voting_begin voting_cast_ballot voting_list_requests voting_public voting_renew
+    voting_ask_challenge voting_attest voting_begin voting_cast_ballot voting_public voting_renew
     voting_show_check_offer voting_request_check voting_look_up_owner voting_confirm_owner voting_collect_check
     voting_use_check voting_list_checks
     voting_create_own_request voting_show_own_request";
@@ -114,9 +114,9 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     },
     // Sums up every flat.
     Reading {
-        measured: "lists_show_progress lists_show_list_shares units_roll_stairs slips_by_stair slips_list_doors voting_by_stair
+        measured: "lists_show_progress lists_show_list_shares units_roll_stairs slips_by_stair slips_summarise_homes voting_by_stair
             voting_count_by_day voters_show papers_show papers_show_boxes filing_show_filing communities_list_tasks
-            voting_list_ticks voting_print_tick_list",
+            voting_print_tick_list",
         once: "",
         // Needs a paper ballot count, or ballot boxes.
         without_data: "papers_list_areas papers_totals voting_enter_ticks voting_list_unmatched_ticks",
@@ -211,9 +211,10 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          public_sign_owner_out
          voting_send_code voting_confirm voting_refer voting_report voting_request_reminder
          voting_request_by_address voting_finish_request voting_ask_for_code voting_release voting_take_out
-         voting_show_callbacks voting_deliver_links voting_look_up_voter voting_decline_owner
+         voting_show_callbacks voting_approve_address voting_deliver_links voting_look_up_voter voting_decline_owner
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
+         slips_deliver_to_homes slips_look_up_numbers
          papers_issue papers_hand_over papers_receive papers_look_up_envelope papers_reverse_rejection
          papers_record_mandate papers_withdraw_mandate counting_download_extract objections_look_at_ballots",
     ),
