@@ -33,6 +33,21 @@ describe('beside a result', () => {
     expect(remarksOf(report).filter(({ zh }) => zh.includes('丢了'))).toEqual([]);
   });
 
+  it('that voting was too short: once, unless the disclosure states another length than the log shows', async () => {
+    const report = await view('v4-registered-full.zip');
+    const day = 86_400_000;
+    const window = { from: 0, until: 2 * day - 5000, min: 5, max: 60, isKept: false };
+    const countOwnWarnings = (actualMs: number): number => {
+      if (!report.disclosure) throw new Error('no disclosure');
+      const periods = [{ period: 'vote_window', requiredDays: 5, isWorkingDays: false, actualMs, reason: '' }] as const;
+      const disclosure = { ...report.disclosure, facts: { ...report.disclosure.facts, periods } };
+      const warnings = warningsOf({ ...report, disclosure, remarks: { ...report.remarks, window } });
+      return warnings.filter(({ zh }) => zh.includes('投票历时')).length;
+    };
+
+    expect([2 * day, 4 * day].map(countOwnWarnings)).toEqual([0, 1]);
+  });
+
   it.each(['full', 'public'])('how many counted ballots rest on each proof, in the %s record', async (edition) => {
     const report = await view(`v4-registered-${edition}.zip`);
     told(remarksOf(report), '核对证件照片 1 人，两位工作人员核对本人（不用通知单） 1 人', '1 by a photo of the ID, 1 by two live ID checks');

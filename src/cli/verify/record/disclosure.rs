@@ -1,12 +1,12 @@
 //! Lists the remarks about a record's result: its disclosure, and what the verifier itself noticed.
 
-use yepiao_election::disclosure::{Level, Line, Remark};
+use yepiao_election::disclosure::{Level, Line, Period, Remark};
 use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::CommitteeVerdict;
 use yepiao_election::record::AuditedRecord;
 use yepiao_election::rules::Identification;
-use yepiao_election::time::DAY_MS;
+use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 use super::outcome::Outcome;
 use super::{Checked, ballots, remarks};
@@ -81,7 +81,9 @@ fn list_all(checked: &Checked) -> Vec<Line> {
     // A disclosure weighs the losses. Without a result, nothing shows that they are harmless.
     let loss = if checked.disclosure.is_some() { Remark::Explanation } else { Remark::CouldChange };
     lines.extend(to_lines(loss, |lang| ballots::describe_losses(record, checked.figures, lang)));
-    lines.extend(to_lines(classify_window(record), |lang| remarks::window(report, lang)));
+    if !is_window_disclosed(checked) {
+        lines.extend(to_lines(classify_window(record), |lang| remarks::window(report, lang)));
+    }
     lines.extend(to_lines(Remark::MissingCosigner, |lang| {
         remarks::describe_missing_cosigners(report, lang)
     }));
@@ -95,6 +97,19 @@ fn to_lines<I: IntoIterator<Item = String>>(
 ) -> Vec<Line> {
     let texts = describe(Language::Chinese).into_iter().zip(describe(Language::English));
     texts.map(|(zh, en)| Line::new(remark, [zh, en])).collect()
+}
+
+/// Whether the disclosure already reports a short voting period, of about the length that the log
+/// shows. The two differ a little, because the opening is logged just after its scheduled time.
+fn is_window_disclosed(checked: &Checked) -> bool {
+    let Some(window) = checked.record.report.remarks.window else { return false };
+    let length = window.until.saturating_sub(window.from);
+
+    let mut periods = checked.disclosure.iter().flat_map(|disclosure| &disclosure.facts.periods);
+    periods.any(|short| {
+        short.period == Period::VoteWindow
+            && short.actual_ms.abs_diff(length) < HOUR_MS.unsigned_abs()
+    })
 }
 
 /// Says in which direction the voting period breaks the rules, if it does.

@@ -38,6 +38,11 @@ fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
     assert_contains(&verify_record(&open).to_string(), &sentences);
     assert_disclosed(&open, &sentences);
 
+    let file = server.folder().join("record.zip");
+    let report = program(&["verify", file.to_str().unwrap()]).ok();
+    let mentions = ["The voting period lasted", "Voting lasted"].map(|text| report.contains(text));
+    assert_eq!(mentions, [true, false], "{report}");
+
     open.step("publish-result").ok(200);
     open.poll.step("make-final", &json!({ "override_reason": "急着签约" }));
     assert_contains(&read_disclosure(&open).to_string(), &["结果公示期不足", "急着签约"]);

@@ -90,13 +90,18 @@ function describeLostVotes({ receipts, uncounted }: LostVotes, { edition }: Find
   );
 }
 
-/** Reports a voting period that was shorter or longer than the rules allow. */
-function describeWindow({ remarks }: Findings): Line[] {
+/** Reports a voting period that was shorter or longer than the rules allow, unless the disclosure already does. */
+function describeWindow({ remarks, disclosure }: Findings): Line[] {
   const period = remarks.window;
   if (!period || period.isKept) return [];
   const hours = Math.floor(Math.max(period.until - period.from, 0) / HOUR);
   const days = Math.floor(hours / 24);
   const rest = hours % 24;
+
+  // The lengths differ a little, because the opening is logged just after its scheduled time.
+  const disclosed = disclosure?.facts.periods.find((short) => short.period === 'vote_window');
+  if (disclosed && Math.abs(disclosed.actualMs - (period.until - period.from)) < HOUR) return [];
+
   return toLines(days >= period.max ? 'long_voting_period' : 'short_period', [
     bilingual(
       `投票历时 ${days} 天 ${rest} 小时，规则是 ${period.min} 到 ${period.max} 天：应有公布过的理由，请查公告。`,
