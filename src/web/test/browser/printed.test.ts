@@ -97,7 +97,7 @@ test('prints each sheet of a ballot on a page of its own', async ({ browser }) =
     expect(pages).toBe(blocks.length);
     for (const { height } of blocks) expect(height).toBeLessThan(277);
     // The label has a fixed height, so its content must not cross the cut line.
-    const labels = await print(browser, name, '.label');
+    const labels = await print(browser, name, '.label, .later');
     for (const { over } of labels.blocks) expect(over).toBeLessThan(0.1);
   }
 });

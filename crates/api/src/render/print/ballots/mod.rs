@@ -6,7 +6,8 @@
 //! It has neither serial nor name (`flows::voting::paper`), but tellers may recognise a home by its
 //! area, and the ballot warns of this.
 //!
-//! A signed ballot (记名) stays in one piece, with the label in a frame below its title.
+//! A signed ballot (记名) stays in one piece, with the label in a frame below its title. Each
+//! further sheet names the flat and is signed too, so that it cannot be swapped.
 
 mod sheets;
 mod signatures;
@@ -86,6 +87,8 @@ const MAX_TEXT_HEIGHT: Height = 500;
 const MAX_TIGHT_RULES_HEIGHT: Height = 120;
 /// Height of the envelope label, including the cut line.
 const LABEL_HEIGHT: Height = 550;
+/// Height of the flat and signature on a signed ballot's later sheets, as the style sheet sets it.
+const SIGNATURE_HEIGHT: Height = 160;
 /// Space below a title and above a table.
 const SPACING: Height = 10;
 
@@ -136,6 +139,7 @@ fn render_ballots<'p>(
                     BallotKind::Signed => section class={ "paper brief signed-ballot " (class) } {
                         (header.frame.letterhead.render())
                         @if is_first { h1 { (title) } (render_label(paper, header)?) }
+                        @else { (render_signature(paper)) }
                         (mark)
                         @if is_first { p.how { (instructions(header, sheet_count)) } }
                         (Html::from_already_escaped(sheet.clone()))
@@ -205,6 +209,17 @@ fn render_label(paper: Option<&IssuedPaper>, header: &Header<'_>) -> Option<Html
     })
 }
 
+/// Renders the flat and the signature field for a later sheet of a signed ballot.
+fn render_signature(paper: Option<&IssuedPaper>) -> Html {
+    let owner = paper.map_or_else(
+        || "样张".to_owned(),
+        |paper| format!("{}　{}", label_unit(&paper.unit), paper.name),
+    );
+    let class = if owner.chars().count() > 30 { "to long" } else { "to" };
+
+    html! { div.later { p class=(class) { (owner) } p.sign { "表决人签名：＿＿＿＿＿＿＿＿" } } }
+}
+
 /// Names the units whose area the ballot carries, as far as they fit on the label.
 fn label_units(paper: &IssuedPaper) -> String {
     const MAX_CHARS: usize = 44;
@@ -249,9 +264,11 @@ fn instructions(header: &Header<'_>, sheet_count: usize) -> String {
     let copies = &header.copies;
     let (how, who_sees, together) = match header.ballot {
         BallotKind::Secret => (SECRET_INSTRUCTIONS, "", "一起装进信封"),
-        BallotKind::Signed => {
-            (SIGNED_INSTRUCTIONS, describe_who_sees_choices(header.posts_choices), "订在一起交回")
-        }
+        BallotKind::Signed => (
+            SIGNED_INSTRUCTIONS,
+            describe_who_sees_choices(header.posts_choices),
+            "每页签名，订在一起交回",
+        ),
     };
 
     if sheet_count > 1 {
@@ -310,6 +327,10 @@ fn lay_out_with_sizes(
         FRAME_HEIGHT,
     ];
     let first_header_height = heights.into_iter().fold(0, Height::saturating_add);
+    let later_header_height = match header.ballot {
+        BallotKind::Secret => header_height,
+        BallotKind::Signed => header_height.saturating_add(SIGNATURE_HEIGHT),
+    };
 
     let questions: Vec<_> = (1..)
         .zip(package.items.iter().enumerate())
@@ -321,7 +342,7 @@ fn lay_out_with_sizes(
 
     BallotLayout {
         title,
-        sheets: paginate(&questions, first_header_height, header_height),
+        sheets: paginate(&questions, first_header_height, later_header_height),
         class: sizes.class,
     }
 }
@@ -672,6 +693,9 @@ mod tests {
         let page = render_as(BallotKind::Signed, &package);
         snapshot::assert_snapshot("ballots_signed_long.html", &page);
         assert!(page.contains("<small>编号 K7P4-92XD　第 2 页，共 2 页</small>"));
+        for sheet in page.split("<section").skip(1) {
+            assert!(sheet.contains("501　王**") && sheet.contains("表决人签名"), "{sheet}");
+        }
         for word in ["信封", "剪", "不要写名字"] {
             assert!(!page.contains(word), "{word}");
         }
