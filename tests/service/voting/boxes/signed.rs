@@ -2,6 +2,7 @@
 
 use super::{BOX, Team, Who};
 use crate::builders::identity_checks::write_roll;
+use crate::builders::read_list;
 use crate::prelude::*;
 
 /// Words that are wrong wherever ballots are signed.
@@ -141,6 +142,12 @@ fn owners_are_told_if_their_choices_will_be_posted(server: &Server) {
     assert!(warnings().contains("choices_to_post"), "{}", warnings());
     team.open.step("publish-result").ok(200);
     assert!(warnings().contains("choices_to_post"), "{}", warnings());
+
+    let tasks = read_list(team.person(Who::Chair), &team.open.poll.community);
+    let is_result =
+        |task: &&Value| task["screen"].as_str().is_some_and(|to| to.ends_with("result"));
+    let mut posting = tasks["tasks"].as_array().unwrap().iter().filter(is_result);
+    assert!(posting.any(|task| task["hint"].to_string().contains("按房号另抄一份名单")), "{tasks}");
 }
 
 fn a_signed_election_never_mentions_envelopes_or_secrecy(server: &Server) {

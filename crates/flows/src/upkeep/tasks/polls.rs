@@ -34,6 +34,13 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::{nominations, review, rulings};
 use crate::{Context, Error, Permission, Result};
 
+/// The service never learns the choices, so it cannot print this list with the result notice.
+const POST_CHOICES: Text = [
+    "当地要求公布每户的选择。请照着签了名的选票，按房号另抄一份名单，和结果公告一起张贴、拍照",
+    "Local law requires each flat's choices to be posted. List them by flat from the signed \
+     ballots, and post and photograph that list with the result notice",
+];
+
 /// A warning for the counting task, which is listed first although deliveries cannot be recorded
 /// after it.
 const DELIVERIES_FIRST: Text = [
@@ -308,7 +315,10 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
     for batch in list_notice_batches(ctx, facts)? {
         let Some(notice) = batch.first() else { continue };
         let kinds: Vec<Kind> = batch.iter().map(|notice| notice.kind).collect();
-        let task = describe_notices(&kinds, notice.is_frozen());
+        let mut task = describe_notices(&kinds, notice.is_frozen());
+        if kinds.contains(&Kind::Result) && poll.posts_choices() {
+            task.hint = POST_CHOICES.map(str::to_owned);
+        }
 
         let is_late = notice.phase < poll.phase();
         let Some(history) =

@@ -38,6 +38,7 @@ const emit = defineEmits<{ changed: [] }>();
 
 const singleNotice = computed(() => (notices.length === 1 ? notices[0] : undefined));
 const hasMeeting = computed(() => notices.some(({ kind }) => kind === 'meeting'));
+const needsChoices = computed(() => poll.posts_choices && notices.some(({ kind }) => kind === 'result'));
 const postedSince = computed(() =>
   notices
     .flatMap(({ hung }) => hung?.since ?? [])
@@ -96,6 +97,8 @@ async function closeBatch(): Promise<void> {
     <p v-if="due?.isOverdue">{{ t(TEXTS.lateForOpening) }}</p>
     <p v-else-if="due">{{ t(describePostingDeadline(dayNamed(due.day))) }}</p>
   </div>
+
+  <p v-if="needsChoices && pendingBoards.length > 0" class="panel warn">{{ t(TEXTS.postChoices) }}</p>
 
   <section v-if="isPosted" class="card">
     <h2 class="is-good">✓ {{ t(TEXTS.allHang) }}</h2>

@@ -159,6 +159,10 @@ export const TEXTS = {
     'A final notice cannot be changed. Write a correction and post it alongside.',
   ),
   correct: bilingual('写更正公告', 'Write a correction'),
+  postChoices: bilingual(
+    '当地要求公布每户的选择，系统印不出这份名单。请照着签了名的选票，按房号另抄一份，和结果公告一起张贴、拍照。',
+    'Local law requires each flat’s choices to be posted, and Yepiao cannot print them. List them by flat from the signed ballots, and post and photograph that list with the result notice.',
+  ),
   wasCorrected: bilingual('这份公告后来有更正。', 'This notice was corrected later.'),
 } satisfies Record<string, Bilingual>;
 
