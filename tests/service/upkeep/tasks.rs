@@ -304,6 +304,19 @@ fn vacancy_tasks_clear_when_ticked_off_drafted_or_recorded_on_the_roll(server: &
     assert!(!list_kinds(&read_list(&chair, &community)).contains(&"record_sale"));
 }
 
+fn a_nomination_starts_to_wait_when_it_can_be_reviewed(server: &Server) {
+    let mut election = Election::with_published_roll(server, &crate::builders::nominations::roll());
+    election.nominate("101", &form());
+    wait_days(server, &mut election.chair, 3);
+    election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
+
+    for (days, expected) in [(0, "今天新增"), (2, "已等 2 天")] {
+        wait_days(server, &mut election.chair, days);
+        let tasks = read_list(&election.chair, &election.community);
+        assert_eq!(find_task(&tasks, "nominations")["when"]["zh"], expected);
+    }
+}
+
 fn a_chair_without_a_second_reviewer_is_prompted_to_invite_one(server: &Server) {
     let election = Election::nominating(server);
     let chair = &election.chair;
@@ -467,8 +480,7 @@ fn the_undelivered_count_is_consistent_across_views_until_the_tally(server: &Ser
     desk.votes(1);
 
     let read_counts = |chair: &Person<'_>| {
-        let page =
-            chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
+        let page = chair.get(&format!("{path}/homes?mark=undelivered&count=true")).ok(200);
         let timeline = chair.get(&format!("{path}/road")).ok(200);
         let warning = timeline["warnings"]
             .as_array()
@@ -549,8 +561,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
     let community = &open.poll.community;
     let path = &open.poll.path;
     let assert_count = |count: i64| {
-        let page =
-            chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
+        let page = chair.get(&format!("{path}/homes?mark=undelivered&count=true")).ok(200);
         assert_eq!(
             (count_undelivered(chair, community), &page["count"]),
             (json!(count), &json!(count))
@@ -900,6 +911,7 @@ fn a_committee_notices_display_period_ends_on_a_working_day(server: &Server) {
 }
 
 stories!(
+    a_nomination_starts_to_wait_when_it_can_be_reviewed,
     a_committee_notices_display_period_ends_on_a_working_day,
     objections_must_be_answered_by_the_last_day_that_does_not_delay_the_poll,
     cancelling_a_public_poll_creates_a_task_to_notify_owners,

@@ -403,7 +403,11 @@ fn list_backlog_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
         };
         let Some(task) = task else { continue };
 
-        let waits_since = backlog.oldest_at.map(|at| polls::local_day(poll, at)).transpose()?;
+        let since = match backlog.kind {
+            BacklogKind::Nominations => backlog.oldest_at.max(find_start_of_reviews(ctx, poll)?),
+            _ => backlog.oldest_at,
+        };
+        let waits_since = since.map(|at| polls::local_day(poll, at)).transpose()?;
         let task = match backlog.due {
             Some(until) => papers::warn_about_unrecorded_envelopes(
                 next_step::set_count_wait(task, poll)?,
@@ -429,6 +433,12 @@ fn list_backlog_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
     }
 
     Ok(tasks)
+}
+
+/// Nominations arrive while the roll is on display, but cannot be reviewed until this step.
+fn find_start_of_reviews(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Timestamp>> {
+    let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
+    Ok(steps.iter().rfind(|step| step.action == StepAction::OpenNomination).map(|step| step.at))
 }
 
 /// Builds the task to review nominations, each of which needs two reviewers. It counts those that
