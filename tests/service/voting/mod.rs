@@ -35,6 +35,7 @@ mod place_warnings;
 mod places;
 mod plan;
 mod polls;
+mod postal_ballots;
 mod preparation;
 mod printed_notices;
 mod publication;

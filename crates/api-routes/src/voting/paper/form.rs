@@ -7,8 +7,8 @@ use yepiao_api::render::print::ballots::{Header, count_pages, html, html_with_li
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::views::voters::VoterQuery;
 use yepiao_api::{
-    Access, Body, Code, PathParams, PendingAnswer, PollPath, QueryParams, Router, StaffCall,
-    add_routes,
+    Access, Answer, Body, Code, PathParams, PendingAnswer, PollPath, QueryParams, Router,
+    StaffCall, add_routes,
 };
 use yepiao_flows::Permission;
 use yepiao_flows::voting::doors::flats::FurtherFlats;
@@ -17,7 +17,7 @@ use yepiao_flows::voting::{paper, polls};
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, {
         show_layout: Access::poll(Permission::SeePapers).read_only(),
-        print_forms: Access::poll(Permission::HandlePapers),
+        print_forms: Access::poll(Permission::HandlePapers).changing_nothing(),
     });
 }
 
@@ -59,7 +59,8 @@ fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// Each A4 page has a label with the serial and the voter's address. The label is cut off and put
 /// on the envelope. The ballot below it shows only the questions and the area. A signed ballot keeps
-/// its label, and needs no envelope. Only the poll's tellers may do this.
+/// its label, and needs no envelope. If an owner asked for a postal ballot and staff have approved
+/// her, a cover sheet with her address comes first. Only the poll's tellers may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/forms",
@@ -69,15 +70,17 @@ fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     request_body = VoterQuery,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
-fn print_forms(
+async fn print_forms(
     call: StaffCall,
     path: PathParams<PollPath>,
     query: QueryParams<FormsQuery>,
     body: Body<VoterQuery>,
-) -> PendingAnswer {
+) -> Answer {
     let FormsQuery { lists } = query.into_inner();
     let service = call.shared_service();
-    call.write(body.raw_bytes(), move |ctx, access| {
+
+    // The page can have postal addresses, so it is never stored for an idempotency key.
+    let page = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
 
         let (package, forms) =
@@ -92,5 +95,6 @@ fn print_forms(
 
         // This cannot fail, because all serials are short enough for a QR code.
         Ok(reply::page(&page.ok_or(Code::Internal)?))
-    })
+    });
+    Ok(reply::send(page.await?))
 }

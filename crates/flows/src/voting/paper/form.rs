@@ -1,11 +1,15 @@
 //! Lists the questions and the paper ballots to print. Only papers that are issued to a voter and
 //! not yet returned are listed.
 
+use std::collections::HashSet;
+
 use yepiao_election::package::Agenda;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
+use yepiao_store::voting::voter_request;
 
 use crate::accounts::audit::{self, Action};
+use crate::voting::casting::callbacks;
 use crate::voting::opening::voters::VoterFilter;
 use crate::voting::paper::hand_out::IssuedPaper;
 use crate::voting::paper::{check_can_issue_papers, check_teller, decrypt_serial};
@@ -47,6 +51,7 @@ pub fn list_printable_papers(
         return Err(Refusal::PaperNotIssued.into());
     }
 
+    add_postal_addresses(ctx, access, poll, &mut printable_papers)?;
     audit::record_in_community(
         ctx,
         access,
@@ -56,6 +61,28 @@ pub fn list_printable_papers(
     )?;
 
     Ok((load_printed_agenda(ctx, poll)?, printable_papers))
+}
+
+/// Adds the approved addresses, and logs that the caller saw them.
+fn add_postal_addresses(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    papers: &mut [IssuedPaper],
+) -> Result<()> {
+    let id = &poll.row.id;
+    let requests = voter_request::list_open_requests(ctx.conn, id)?;
+    let with_contacts = requests.iter().filter(|(request, _)| request.callbacks.is_some());
+    let numbers: HashSet<i64> = with_contacts.map(|(request, _)| request.number).collect();
+
+    for paper in papers.iter_mut().filter(|paper| numbers.contains(&paper.number)) {
+        paper.postal_address = callbacks::find_postal_address(ctx, id, paper.number)?;
+        if paper.is_postal() {
+            let details = [("voter", paper.number.into())];
+            audit::record_in_community(ctx, access, Action::LookedAtCallbacks, id, &details)?;
+        }
+    }
+    Ok(())
 }
 
 /// Returns the questions as they are printed on a paper ballot.

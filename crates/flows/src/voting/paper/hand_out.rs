@@ -7,6 +7,7 @@ use yepiao_election::serial::Serial;
 use yepiao_store::ids::{CommunityId, PaperId, PollId};
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
+use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles::Role;
@@ -139,6 +140,8 @@ pub struct IssuedPaper {
     pub area: i64,
     /// The serial on the envelope: `ABCD-EFGH`.
     pub serial: String,
+    /// Where to post the ballot. It is loaded only for printing.
+    pub postal_address: Option<Zeroizing<String>>,
 }
 
 impl IssuedPaper {
@@ -150,7 +153,12 @@ impl IssuedPaper {
             name: voter.masked_name.clone(),
             area: voter.area,
             serial: serial.grouped(),
+            postal_address: None,
         })
+    }
+
+    pub const fn is_postal(&self) -> bool {
+        self.postal_address.is_some()
     }
 }
 

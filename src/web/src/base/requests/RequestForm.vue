@@ -42,8 +42,9 @@ const way = ref<Way | ''>(ways.length === 1 ? (ways[0] ?? '') : '');
 const isAway = computed(() => ways.some(isRemote));
 const unit = ref(loadIdentity(poll.community).unit);
 const phone = ref('');
+const address = ref('');
 const { sending, problem, wrong, clear, send } = useForm();
-watch([unit, phone, way], clear);
+watch([unit, phone, address, way], clear);
 
 const savedRequests = useQuery(async (): Promise<SavedRequest[]> => {
   const localRequests = await loadSavedRequests(poll.id, ways);
@@ -79,7 +80,12 @@ const nextSteps = computed(() => {
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const body = { unit: unit.value, way: way.value, ...(isAway.value && { phone: phone.value.trim() }) };
+    const body = {
+      unit: unit.value,
+      way: way.value,
+      ...(isAway.value && { phone: phone.value.trim() }),
+      ...(way.value === 'post' && { address: address.value.trim() }),
+    };
     const { ticket, request } = await fetchJson(`polls/${encodeURIComponent(poll.id)}/voter-requests/own`, { body });
 
     const flat = room(unit.value).zh;
@@ -170,6 +176,14 @@ async function askAgain(): Promise<void> {
         {{ t(REQUEST_TEXTS.toldBySms) }}
       </p>
     </template>
+    <TextField
+      v-if="way === 'post'"
+      v-model="address"
+      :label="t(REQUEST_TEXTS.address)"
+      :hint="t(REQUEST_TEXTS.addressHint)"
+      autocomplete="street-address"
+      :wrong="wrong['address']"
+    />
     <FormProblem :problem="isBuildingMissing ? undefined : problem" />
     <PrivacyNote />
     <HelperPart :poll="poll" />

@@ -9,6 +9,8 @@ export const REQUEST_TEXTS = {
     '工作人员打这个电话。国外号码前面加 + 和区号',
     'Staff will call this number. If abroad, start with + and the country code',
   ),
+  address: bilingual('选票寄到哪里', 'Where to post the ballot'),
+  addressHint: bilingual('省、市、街道、门牌号和收件人', 'The full address and the recipient’s name'),
   wholeFlat: bilingual('请连楼栋、单元一起填，如 3-2-501。', 'Include the building and stairwell, e.g. 3-2-501.'),
   send: bilingual('告诉工作人员', 'Tell the staff'),
   taken: bilingual('工作人员已经收到', 'Staff have received your request'),
@@ -60,8 +62,8 @@ export function listSteps(way: Way, place: Bilingual, end: Bilingual, isSigned: 
     case 'post':
       return [
         bilingual(
-          '工作人员打电话，用视频看身份证和房产证，再把选票寄给您。',
-          'Staff will check your ID card and title deed by video call, then post you a ballot.',
+          '工作人员先用电话或视频核对您是业主，再把选票寄给您。视频时要看身份证和房产证。',
+          'Staff will first check by phone or video that you are the owner, then post you a ballot. On video, show your ID card and title deed.',
         ),
         bilingual(
           `您填好，在${signedPart.zh}上签名，寄回${place.zh}。${end.zh} 前寄到才算。`,

@@ -9,6 +9,7 @@
 //! A signed ballot (记名) stays in one piece, with the label in a frame below its title. Each
 //! further sheet names the flat and is signed too, so that it cannot be swapped.
 
+mod postal;
 mod sheets;
 mod signatures;
 mod sizes;
@@ -23,7 +24,7 @@ use yepiao_election::package::ask::FAVOUR_AGAINST_ABSTAIN;
 use yepiao_election::package::{Agenda, AgendaItem, ChoiceItem, CommitteeItem, CommitteeVote};
 use yepiao_election::weight::SquareMetres;
 use yepiao_flows::voting::paper::IssuedPaper;
-use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::voting::polls::{self, Contact, Poll};
 
 use self::sheets::{Block, Height, QuestionLayout, paginate};
 pub use self::signatures::html_with_lists;
@@ -43,6 +44,8 @@ pub struct Header<'h> {
     until: String,
     /// Where the ballot boxes are.
     boxes: Vec<String>,
+    /// Where postal ballots are returned.
+    contact: Option<Contact>,
     /// The sentence that says where printed copies of the attachments are; empty if there are none.
     copies: String,
     meaning: PollMeaning,
@@ -59,6 +62,7 @@ impl<'h> Header<'h> {
             from: polls::format_first_voting_day(poll).unwrap_or_default(),
             until: polls::format_voting_end(poll).unwrap_or_default(),
             boxes: poll.contact.as_ref().map_or_default(|contact| contact.boxes.clone()),
+            contact: poll.contact.clone(),
             copies: annex_list::describe_copies(poll),
             meaning: poll.meaning.clone(),
             is_paper_only: poll.is_paper_only(),
@@ -94,13 +98,17 @@ const SPACING: Height = 10;
 
 const SIGNED_INSTRUCTIONS: &str =
     "在您选的那一格里打“√”，在上面的框里签名，把整张票投进票箱。没有签名的票无效。";
+/// This must not be longer than [`SIGNED_INSTRUCTIONS`], for which the layout reserves space.
+const SIGNED_POSTAL_INSTRUCTIONS: &str =
+    "在您选的那一格里打“√”，在上面的框里签名，把整张票寄回。没有签名的票无效。";
 const SECRET_INSTRUCTIONS: &str = "在您选的那一格里打“√”。票上不要写名字，不要做别的记号。\
     填好后装进信封，封好，在信封上签名。票上印有您的面积，计票人可能认出。";
 
 /// The ballots as HTML; `None` if a serial is too long for a QR code.
 pub fn html(header: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {
     let ballots = render_ballots(header, package, papers.iter().map(Some))?;
-    Some(Document::new(&header.frame.letterhead, "纸质选票", &[&style()], ballots).to_html())
+    let styles: [&str; 2] = [&style(), postal::style(papers)];
+    Some(Document::new(&header.frame.letterhead, "纸质选票", &styles, ballots).to_html())
 }
 
 /// The number of pages of one ballot.
@@ -125,6 +133,8 @@ fn render_ballots<'p>(
 
     Some(html! {
         @for paper in papers {
+            @let how = instructions(header, sheet_count, paper.is_some_and(IssuedPaper::is_postal));
+            @if let Some(paper) = paper { (postal::render_cover(header, paper)) }
             @for (number, sheet) in (1_u32..).zip(&sheets) {
                 @let is_first = number == 1;
                 @let mark = render_mark(paper, header, number, sheet_count);
@@ -133,7 +143,7 @@ fn render_ballots<'p>(
                         @if is_first { (render_label(paper, header)?) }
                         (header.frame.letterhead.render())
                         (mark)
-                        @if is_first { h1 { (title) } p.how { (instructions(header, sheet_count)) } }
+                        @if is_first { h1 { (title) } p.how { (how) } }
                         (Html::from_already_escaped(sheet.clone()))
                     },
                     BallotKind::Signed => section class={ "paper brief signed-ballot " (class) } {
@@ -141,7 +151,7 @@ fn render_ballots<'p>(
                         @if is_first { h1 { (title) } (render_label(paper, header)?) }
                         @else { (render_signature(paper)) }
                         (mark)
-                        @if is_first { p.how { (instructions(header, sheet_count)) } }
+                        @if is_first { p.how { (how) } }
                         (Html::from_already_escaped(sheet.clone()))
                     },
                 }
@@ -201,8 +211,13 @@ fn render_label(paper: Option<&IssuedPaper>, header: &Header<'_>) -> Option<Html
                 } @else {
                     p { "正式的选票在这里印有房号、编号和二维码。" }
                 }
-                p { (first_step) (header.from) "至" (header.until) "投进票箱。" }
-                @if !header.boxes.is_empty() { (render_box_places(&header.boxes)) }
+                @if paper.is_some_and(IssuedPaper::is_postal) {
+                    p { (first_step) (header.until) "以前寄到。" }
+                    p { "寄回的地址见《邮寄投票说明》。" }
+                } @else {
+                    p { (first_step) (header.from) "至" (header.until) "投进票箱。" }
+                    @if !header.boxes.is_empty() { (render_box_places(&header.boxes)) }
+                }
                 p.sign { "表决人签名：＿＿＿＿＿＿＿＿　日期：＿＿＿＿＿＿" }
             }
         }
@@ -260,12 +275,12 @@ fn short_title(header: &Header<'_>) -> String {
     shortened
 }
 
-fn instructions(header: &Header<'_>, sheet_count: usize) -> String {
+fn instructions(header: &Header<'_>, sheet_count: usize, is_postal: bool) -> String {
     let copies = &header.copies;
     let (how, who_sees, together) = match header.ballot {
         BallotKind::Secret => (SECRET_INSTRUCTIONS, "", "一起装进信封"),
         BallotKind::Signed => (
-            SIGNED_INSTRUCTIONS,
+            if is_postal { SIGNED_POSTAL_INSTRUCTIONS } else { SIGNED_INSTRUCTIONS },
             describe_who_sees_choices(header.posts_choices),
             "每页签名，订在一起交回",
         ),
@@ -323,7 +338,7 @@ fn lay_out_with_sizes(
         header_height,
         sizes.title.height(&title, 0),
         SPACING,
-        sizes.plain.height(&instructions(header, 10), 7_000),
+        sizes.plain.height(&instructions(header, 10, false), 7_000),
         FRAME_HEIGHT,
     ];
     let first_header_height = heights.into_iter().fold(0, Height::saturating_add);
@@ -623,6 +638,11 @@ mod tests {
     }
 
     fn render_as(ballot: BallotKind, package: &Agenda) -> String {
+        render_with_address(ballot, package, None)
+    }
+
+    /// Renders the ballots of two voters. The first gets hers by post if there is an address.
+    fn render_with_address(ballot: BallotKind, package: &Agenda, address: Option<&str>) -> String {
         let frame = &Frame::example("", "").with_subject("湖光示范小区　第一次业主大会");
         let header = Header {
             frame,
@@ -630,6 +650,13 @@ mod tests {
             from: "3月17日".into(),
             until: "3月27日24:00".into(),
             boxes: vec!["北门活动室".into()],
+            contact: Some(Contact {
+                name: "王书记".into(),
+                phone: "0431-88880000".into(),
+                place: "湖光路 8 号社区服务站".into(),
+                hours: None,
+                boxes: Vec::new(),
+            }),
             copies: String::new(),
             meaning: PollMeaning::default(),
             is_paper_only: ballot == BallotKind::Signed,
@@ -643,6 +670,7 @@ mod tests {
             name: "王**".into(),
             area: 8_956,
             serial: serial.into(),
+            postal_address: address.filter(|_| number == 1).map(|text| text.to_owned().into()),
         };
         html(&header, package, &[paper("K7P4-92XD", 1), paper("AAAA-BBBB", 2)]).unwrap()
     }
@@ -698,6 +726,27 @@ mod tests {
         }
         for word in ["信封", "剪", "不要写名字"] {
             assert!(!page.contains(word), "{word}");
+        }
+    }
+
+    #[test]
+    fn only_the_cover_sheet_of_a_postal_ballot_has_the_address() {
+        let package = package(CommitteeVote::UpToSeats);
+        for ballot in [BallotKind::Secret, BallotKind::Signed] {
+            let page = render_with_address(ballot, &package, Some("海口市<椰林>路 5 号"));
+            let sections: Vec<&str> = page.split("<section").collect();
+            let [_, cover, postal, other] = sections[..] else { panic!("{page}") };
+
+            for words in
+                ["海口市&lt;椰林&gt;路", "湖光路 8 号", "王书记 0431", "3月27日24:00以前寄到"]
+            {
+                assert!(cover.contains(words), "{words}: {cover}");
+            }
+            assert!(!postal.contains("海口") && postal.contains("以前寄到"), "{postal}");
+            assert!(!cover.contains("票箱") && !postal.contains("票箱") && other.contains("票箱"));
+
+            let sheets = ballots(&page);
+            assert_eq!(sheets[0] == sheets[1], ballot == BallotKind::Secret);
         }
     }
 

@@ -6,14 +6,15 @@ use yepiao_election::package::Agenda;
 use yepiao_flows::voting::doors::flats::FurtherFlats;
 use yepiao_flows::voting::paper::IssuedPaper;
 
-use super::{Header, render_ballots, short_title, style};
+use super::{Header, postal, render_ballots, short_title, style};
 use crate::render::print::Document;
 use crate::render::print::doors::{describe_further_flat, render_other_flats};
 
 const STYLE: &str = include_str!("../styles/signatures.css");
 const ROWS_PER_PAGE: usize = 18;
 
-/// Like [`super::html()`], but each stairwell's ballots follow its signature list.
+/// Like [`super::html()`], but each stairwell's ballots follow its signature list. Postal ballots
+/// come first, so that no address ends up in a canvasser's bundle.
 pub fn html_with_lists(
     header: &Header<'_>,
     package: &Agenda,
@@ -21,17 +22,19 @@ pub fn html_with_lists(
     further: &FurtherFlats,
 ) -> Option<String> {
     let body = html! {
+        (render_ballots(header, package, papers.iter().filter(|paper| paper.is_postal()).map(Some))?)
         @for stairwell in group_by_stairwell(papers) {
             @for rows in render_rows(&stairwell, further).chunks(ROWS_PER_PAGE) { (render_page(header, rows)) }
             (render_ballots(header, package, stairwell.iter().copied().map(Some))?)
         }
     };
-    Some(Document::new(&header.frame.letterhead, "纸质选票", &[&style(), STYLE], body).to_html())
+    let styles: [&str; 3] = [&style(), STYLE, postal::style(papers)];
+    Some(Document::new(&header.frame.letterhead, "纸质选票", &styles, body).to_html())
 }
 
 fn group_by_stairwell(papers: &[IssuedPaper]) -> Vec<Vec<&IssuedPaper>> {
     let mut stairwells: Vec<Vec<&IssuedPaper>> = Vec::new();
-    for paper in papers {
+    for paper in papers.iter().filter(|paper| !paper.is_postal()) {
         let is_neighbour = |other: &&IssuedPaper| {
             other.unit.building == paper.unit.building && other.unit.stair == paper.unit.stair
         };
