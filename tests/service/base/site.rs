@@ -94,6 +94,8 @@ fn the_privacy_notice_reflects_the_settings_and_the_retention_table() {
         include_str!("../../../docs/reference/privacy.md")
     );
 
+    assert!(server.get("/privacy").text.contains("工作人员能看到您家投没投，名单上没有您的选择"));
+
     for (path, head, sms) in [
         ("/privacy", "| 内容 | 为什么 |", "短信公司"),
         ("/privacy/en", "| what | why |", "SMS company"),

@@ -28,7 +28,7 @@ export const ASIDES = {
       said('选票在这部手机上加密以后才发出。没有钥匙，工作人员和邻居都打不开它。', 'Your ballot is encrypted on this phone before it is sent. Without the key, neither staff nor your neighbours can open it.'),
       said('钥匙由事先指定的人保管，按规定只用来打开合计。他们如果串通，就能打开单张选票；只有一位保管人时，他自己就能。', 'Trustees hold the key and must decrypt only the totals. If they colluded, they could read a ballot. A sole trustee could do so alone.'),
       SECRET_BALLOT,
-      said('您家投没投票是公开的：截止以后，参加名单上有房号、面积和姓。', 'Whether you voted is public. After voting closes, each voter’s flat, area and surname are listed.'),
+      said('您家投没投，工作人员随时能知道。截止以后还会公开：参加名单上有房号、面积和姓。', 'Staff can tell whether you voted. After voting closes, each voter’s flat, area and surname are published.'),
     ],
   },
   leaving: {

@@ -130,6 +130,7 @@ test('the voting page follows a poll from before it opens until it is cancelled'
     const voter = await openSlip(browser, voting.slip(1), { width: 320, height: 568 });
     const { page } = voter;
     await seeTitle(page, /这是您家的选票/);
+    await page.getByText('工作人员能看到您家投没投，名单上没有您的选择。').waitFor();
     await main(page).click();
     await page.getByRole('button', { name: /证件号码后四位/ }).click();
     await isFitForTheOld(page, 'vote-digits');

@@ -25,7 +25,7 @@ pub struct Recipients {
 
 const TITLE: Text = ["个人信息处理规则", "How we handle your personal data"];
 
-const SUMMARY: [Text; 5] = [
+const SUMMARY: [Text; 6] = [
     [
         "您的信息只用来办业主大会和小区的共同事务：核对业主身份、征询意见、表决、计票和备案。",
         "Your data is used only for the owners' assembly and community business: verifying owners, consulting them, voting, counting and filing the result.",
@@ -33,6 +33,10 @@ const SUMMARY: [Text; 5] = [
     [
         "房号、面积、姓，以及哪一户参加了投票，会公开一段时间，让大家核对。",
         "Flat numbers, areas, surnames and which homes took part are public for a time, so that everybody can check them.",
+    ],
+    [
+        "工作人员能看到您家投没投，名单上没有您的选择。",
+        "Staff can see whether your home has voted. The list does not show your choice.",
     ],
     ["您的手机号和证件号码不公开。", "Your phone number and ID number are not published."],
     [

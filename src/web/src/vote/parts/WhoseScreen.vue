@@ -83,7 +83,7 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
   <button v-if="state.resumed" type="button" class="button" @click="clearChoices">{{ say(W.clear) }}</button>
   <RestorePart />
   <OtherPhoneNote />
-  <p class="soft small last">{{ say(W.whoSees) }}</p>
+  <p v-if="state.poll?.participation_visible" class="soft small last">{{ say(W.whoSees) }}</p>
   <p v-if="state.poll" class="centre last"><a class="quiet" :href="`/p/${state.poll.id}`">{{ say(W.readFirst) }}</a></p>
   <p v-if="isWeChat" class="soft small">{{ say(W.forwardNot) }}</p>
 </template>
