@@ -34,13 +34,14 @@ pub(super) fn check_staff_codes(
     crate::owners::codes::staff::check(ctx, account, entered)
 }
 
-/// Adds the account to the poll team that the invitation was for, if any.
+/// Gives the account its place in the poll that the invitation was for, if any.
 pub(super) fn after_invitation_accepted(
     ctx: &mut Context<'_>,
     invitation: &Invitation,
     account: &AccountId,
 ) -> Result<()> {
-    crate::voting::team::admit_invited(ctx, invitation, account)
+    crate::voting::team::admit_invited(ctx, invitation, account)?;
+    crate::voting::team::appoint_invited(ctx, invitation, account)
 }
 
 /// Dismisses a person from every poll in which they have the role that is being removed.

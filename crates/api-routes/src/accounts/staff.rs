@@ -12,10 +12,11 @@ use yepiao_flows::Error;
 use yepiao_flows::accounts::roles::{Permission, Role};
 use yepiao_flows::accounts::{invite, staff};
 use yepiao_flows::base::fields;
+use yepiao_flows::voting::team;
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::invitation::Grant;
 use yepiao_store::accounts::membership::{Membership, StaffRow};
-use yepiao_store::ids::{AccountId, InvitationId};
+use yepiao_store::ids::{AccountId, InvitationId, PollId};
 
 /// Path parameters of a staff member's role.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -97,6 +98,10 @@ struct NewInvitation {
     /// name.
     #[schema(max_length = 40)]
     name: Option<String>,
+    /// A poll that is not counted yet, if the role is `canvasser`. Accepting the link then also
+    /// appoints the canvasser for it, so only the chair may set this.
+    #[schema(value_type = Option<String>)]
+    poll: Option<PollId>,
 }
 
 /// The buildings assigned to a canvasser.
@@ -298,17 +303,17 @@ async fn create_reset_link(call: StaffCall, path: PathParams<AccountPath>) -> An
 fn create_invitation(call: StaffCall, body: Body<NewInvitation>) -> PendingAnswer {
     let service = call.shared_service();
     call.write(body.raw_bytes(), move |ctx, access| {
-        let NewInvitation { role, buildings, property_staff, name } = body.read()?;
+        let NewInvitation { role, buildings, property_staff, name, poll } = body.read()?;
 
-        let invitation = if Grant::parse(&role) == Some(Grant::PropertyCompany) {
+        let invitation = if Grant::parse(&role) == Some(Grant::PropertyCompany) && poll.is_none() {
             invite::create_for_company(ctx, access, &buildings, name)?
         } else {
             let role = fields::parse_enum("role", &role)?;
-            invite::create_for_role(
-                ctx,
-                access,
-                invite::RoleOffer { role, buildings, property_staff, name },
-            )?
+            let offer = invite::RoleOffer { role, buildings, property_staff, name };
+            match poll {
+                Some(poll) => team::invite_canvasser(ctx, access, &poll, offer)?,
+                None => invite::create_for_role(ctx, access, offer)?,
+            }
         };
         reply::json(201, &Link::new(&service, invitation))
     })

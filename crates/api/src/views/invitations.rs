@@ -30,6 +30,10 @@ pub struct Invitation {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     name: Option<String>,
+    /// The poll to which an invited canvasser is appointed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    poll: Option<String>,
     /// The account that created the invitation. Missing if it was created on the command line.
     #[serde(skip_serializing_if = "Option::is_none")]
     invited_by: Option<String>,
@@ -55,6 +59,7 @@ impl Invitation {
             role: row.role,
             buildings: staff::parse_buildings(&row.buildings).unwrap_or_default(),
             name: row.name,
+            poll: row.poll_id.map(String::from),
             invited_by: row.invited_by.map(String::from),
             expires_at: to_rfc3339(row.expires_at),
         }

@@ -33,6 +33,8 @@ pub enum Remark<'a> {
     PendingRuling,
     /// Two colleagues published or finalised a result in the chair's place.
     StepByColleagues,
+    /// A colleague confirmed a linked account after it had been used.
+    ConfirmedLate,
     Superseded,
     Annulled,
     Miscount,
@@ -118,6 +120,7 @@ impl Remark<'_> {
             ) => Rule::Weighed,
 
             Self::StepByColleagues
+            | Self::ConfirmedLate
             | Self::LongVotingPeriod
             | Self::MissingCosigner
             | Self::Doubt(Doubt::Replaced)

@@ -77,6 +77,7 @@ fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLi
         ended: None,
         name: draft.name,
         office_id: draft.office.cloned(),
+        poll_id: None,
     };
     invitation::add(ctx.conn, &row)?;
     Ok(InvitationLink { id: row.id, secret, expires_at })

@@ -169,6 +169,23 @@ pub fn has_acted(
     Ok(rows.select(audit_entries::seq).first::<i64>(conn).optional()?.is_some())
 }
 
+/// Whether an account took one of these actions in this period.
+pub fn has_taken(
+    conn: &mut Connection,
+    chain: &str,
+    account: &AccountId,
+    period: RangeInclusive<Timestamp>,
+    actions: &[&str],
+) -> Result<bool> {
+    let rows = audit_entries::table
+        .filter(audit_entries::account_id.eq(account))
+        .filter(audit_entries::chain.eq(chain))
+        .filter(audit_entries::at.ge(*period.start()))
+        .filter(audit_entries::at.le(*period.end()))
+        .filter(audit_entries::action.eq_any(actions));
+    Ok(rows.select(audit_entries::seq).first::<i64>(conn).optional()?.is_some())
+}
+
 /// Returns the accounts that have taken one of these actions on an object since `from`.
 pub fn list_actors(
     conn: &mut Connection,

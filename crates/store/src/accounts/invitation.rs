@@ -3,7 +3,7 @@
 use crate::accounts::membership::Role;
 use crate::base::prelude::*;
 use crate::base::schema::invitations;
-use crate::ids::{AccountId, CommunityId, InvitationId, OfficeId};
+use crate::ids::{AccountId, CommunityId, InvitationId, OfficeId, PollId};
 use crate::{Connection, Result, TextEnum, Timestamp, column_enum, text_column};
 
 column_enum! {
@@ -80,11 +80,27 @@ pub struct Invitation {
     pub name: Option<String>,
     /// The office whose staff the invitee joins.
     pub office_id: Option<OfficeId>,
+    /// The poll to which an invited canvasser is appointed.
+    pub poll_id: Option<PollId>,
 }
 
 pub fn add(conn: &mut Connection, invitation: &Invitation) -> Result<()> {
     diesel::insert_into(invitations::table).values(invitation).execute(conn)?;
     Ok(())
+}
+
+pub fn set_poll(conn: &mut Connection, id: &InvitationId, poll: &PollId) -> Result<()> {
+    diesel::update(invitations::table.find(id)).set(invitations::poll_id.eq(poll)).execute(conn)?;
+    Ok(())
+}
+
+/// Whether an invitation for this poll is neither used nor withdrawn. It may have expired.
+pub fn has_unused(conn: &mut Connection, community: &CommunityId, poll: &PollId) -> Result<bool> {
+    let rows = invitations::table
+        .filter(invitations::community_id.eq(community))
+        .filter(invitations::poll_id.eq(poll))
+        .filter(invitations::ended.is_null());
+    Ok(rows.select(invitations::id).first::<InvitationId>(conn).optional()?.is_some())
 }
 
 /// The invitation with this digest, if it is unused and has not expired.

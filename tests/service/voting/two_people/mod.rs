@@ -1,5 +1,6 @@
 //! Tests that a step for two people cannot be done by one person with two accounts.
 
+mod canvassers;
 mod confirmations;
 mod early_resets;
 mod faults;

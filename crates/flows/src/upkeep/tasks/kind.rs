@@ -31,6 +31,7 @@ pub enum Todo {
     PublishCandidates,
     Announce,
     NameTeam,
+    AddCanvassers,
     ConfirmColleague,
     AskForConfirmation,
     NameTrustees,

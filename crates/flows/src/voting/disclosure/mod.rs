@@ -50,7 +50,8 @@ pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
 pub fn load_edition(ctx: &mut Context<'_>, poll: &Poll, edition: Edition) -> Result<Disclosure> {
     let facts = load_facts(ctx, poll)?;
     let mut disclosure = assess_for_edition(ctx, poll, facts, edition)?;
-    disclosure.add_lines(unsigned::list_lines(ctx, poll)?);
+    let lines = unsigned::list_lines(ctx, poll, &disclosure.facts)?;
+    disclosure.add_lines(lines);
     Ok(disclosure)
 }
 

@@ -1,6 +1,6 @@
 //! The remarks that only the service can make, because they are not part of the record.
 
-use yepiao_election::disclosure::{Line, Remark};
+use yepiao_election::disclosure::{Addendum, Facts, Line, Remark};
 use yepiao_election::language::Text;
 
 use super::caveats;
@@ -9,12 +9,18 @@ use crate::voting::basis;
 use crate::voting::early_end;
 use crate::voting::polls::Poll;
 use crate::voting::rulings::{self, Awaited, Ruling, RulingKind};
+use crate::voting::team;
 use crate::{Context, Result};
 
-pub(super) fn list_lines(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Line>> {
+pub(super) fn list_lines(ctx: &mut Context<'_>, poll: &Poll, facts: &Facts) -> Result<Vec<Line>> {
     let mut lines: Vec<Line> =
         rulings::list_public(ctx, poll)?.iter().filter_map(describe_ruling).collect();
 
+    for addendum in &facts.addenda {
+        if let Addendum::LinkedAccounts { names, .. } = addendum {
+            lines.extend(describe_late_confirmation(&team::list_confirmed_late(ctx, poll, names)?));
+        }
+    }
     if let Some(awaited) = rulings::find_awaited(ctx, poll)? {
         lines.push(Line::new(Remark::PendingRuling, describe_wait(awaited)));
     }
@@ -32,6 +38,22 @@ pub(super) fn list_lines(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Line>
         lines.push(Line::new(Remark::LocalLaw, caveat.explain()));
     }
     Ok(lines)
+}
+
+fn describe_late_confirmation(names: &[String]) -> Option<Line> {
+    if names.is_empty() {
+        return None;
+    }
+
+    let text = [
+        format!("{}开始办事以后，已经由同事当面确认。确认以前的操作不能补认。", names.join("、")),
+        format!(
+            "A colleague confirmed these accounts late, which does not cover their earlier acts: \
+             {}.",
+            names.join(", ")
+        ),
+    ];
+    Some(Line::new(Remark::ConfirmedLate, text))
 }
 
 const fn describe_wait(awaited: Awaited) -> Text {

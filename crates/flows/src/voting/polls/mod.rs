@@ -90,8 +90,8 @@ pub use rules::choose_variants;
 pub use scope::check_in_scope;
 pub(crate) use scope::{find_effective_version, has_empty_part, load_voter_list};
 pub(crate) use staff::{
-    add_appointment, check_no_conflict, check_no_interest, check_person_has_no_conflict,
-    dismiss_from_all_polls, list_serving_tellers, list_spare_tellers,
+    add_appointment, check_no_conflict, check_no_interest, check_not_counted,
+    check_person_has_no_conflict, dismiss_from_all_polls, list_serving_tellers, list_spare_tellers,
 };
 pub use staff::{appoint, dismiss, list_staff};
 pub(crate) use steps::{

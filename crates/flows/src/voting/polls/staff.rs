@@ -222,7 +222,7 @@ pub(crate) fn dismiss_from_all_polls(
 }
 
 /// Refuses if the poll is counted, because its staff list is then fixed.
-fn check_not_counted(poll: &Poll) -> Result<()> {
+pub(crate) fn check_not_counted(poll: &Poll) -> Result<()> {
     if poll.phase() < Phase::Counted {
         Ok(())
     } else {

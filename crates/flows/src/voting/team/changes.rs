@@ -16,8 +16,8 @@ use crate::accounts::history::History;
 use crate::accounts::two_people::{Link, LinkCause};
 use crate::voting::disclosure::Scales;
 use crate::voting::polls::Poll;
-use crate::voting::team::list_workers;
 use crate::voting::team::pairs::{Act, Pairs};
+use crate::voting::team::{canvassers, list_workers};
 use crate::voting::{casting, paper};
 use crate::{Context, Result};
 
@@ -122,6 +122,36 @@ pub(crate) fn list_addenda(
     Ok(vec![Addendum::LinkedAccounts { names, count: weighed.count, weight: weighed.weight }])
 }
 
+/// Picks from the `names` of linked accounts those that a colleague has confirmed since.
+pub(crate) fn list_confirmed_late(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    names: &[String],
+) -> Result<Vec<String>> {
+    let confirmed: BTreeSet<AccountId> =
+        event::list_in_community(ctx.conn, &poll.row.community_id)?
+            .into_iter()
+            .filter(|event| event.kind == EventKind::HolderConfirmed)
+            .map(|event| event.account_id)
+            .collect();
+
+    let mut late_names = Vec::new();
+    for account in &confirmed {
+        let history = History::load(ctx, account)?;
+        // Only a confirmation ends an account's newest link.
+        let links = poll.meeting().list_links(&history);
+        let Some(confirmed_at) = links.last().and_then(|link| link.until) else { continue };
+
+        // Confirming one of two namesakes must not seem to cover the other.
+        let name = poll.load_posted_name(ctx, &history, confirmed_at)?;
+        let is_listed_once = names.iter().filter(|listed| **listed == name).count() == 1;
+        if is_listed_once && !list_used_links(ctx, poll, &history)?.is_empty() {
+            late_names.push(name);
+        }
+    }
+    Ok(late_names)
+}
+
 /// Lists the community's present and former staff who have had a link during this poll.
 fn list_linked_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<History>> {
     let mut accounts = audit::accounts(ctx.conn, &poll.row.community_id)?;
@@ -158,7 +188,7 @@ fn list_linked_owner_changes(
     Ok(voters)
 }
 
-/// Lists the disclosed links during which the account did anything.
+/// Lists the disclosed links during which the account did anything that matters.
 fn list_used_links(ctx: &mut Context<'_>, poll: &Poll, history: &History) -> Result<Vec<Link>> {
     let community = &poll.row.community_id;
     let account = &history.account.id;
@@ -167,7 +197,9 @@ fn list_used_links(ctx: &mut Context<'_>, poll: &Poll, history: &History) -> Res
     for link in poll.meeting().list_links(history) {
         let Some(from) = link.disclosed_from else { continue };
         let period = from..=link.until.unwrap_or(Timestamp::MAX);
-        if audit::has_acted(ctx.conn, community, account, period, Action::Joined.as_str())? {
+        if audit::has_acted(ctx.conn, community, account, period, Action::Joined.as_str())?
+            && !canvassers::is_harmless(ctx, poll, history, &link)?
+        {
             used.push(link);
         }
     }

@@ -4,6 +4,7 @@
 //! documents and count the paper ballots. A team only combines roles and appointments that can also
 //! be made one by one, so every rule that needs two people applies to it unchanged.
 
+mod canvassers;
 mod changes;
 mod joining;
 mod lock_outs;
@@ -14,7 +15,9 @@ mod questions;
 
 use std::collections::BTreeSet;
 
-pub(crate) use changes::{list_addenda, list_incidents};
+pub(crate) use canvassers::appoint_invited;
+pub use canvassers::invite_canvasser;
+pub(crate) use changes::{list_addenda, list_confirmed_late, list_incidents};
 pub(crate) use joining::admit_invited;
 pub use joining::renew_invitation;
 pub(crate) use lock_outs::{check_may_lock_out, disclose_lock_out};

@@ -16,7 +16,7 @@ use crate::accounts::two_people::{LinkCause, Person, TwoPeople};
 use crate::voting::nominations::{self, NomineeNames};
 use crate::voting::polls::{LockedPoll, Poll};
 use crate::voting::rulings;
-use crate::voting::team::{list_accounts, list_workers, lock_outs};
+use crate::voting::team::{canvassers, list_accounts, list_workers, lock_outs};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
 text_enum! {
@@ -93,7 +93,29 @@ pub(crate) fn list_due_questions(ctx: &mut Context<'_>, poll: &Poll) -> Result<V
     } else {
         return Ok(Vec::new());
     };
-    list_identity_questions(ctx, poll, &accounts)
+
+    let mut due = Vec::new();
+    for question in list_identity_questions(ctx, poll, &accounts)? {
+        if !can_wait(ctx, poll, &question)? {
+            due.push(question);
+        }
+    }
+    Ok(due)
+}
+
+/// Whether the question is about a late canvasser whose work no approval or ballot depends on.
+fn can_wait(ctx: &mut Context<'_>, poll: &Poll, question: &StaffQuestion) -> Result<bool> {
+    if question.kind != StaffQuestionKind::Invitation {
+        return Ok(false);
+    }
+
+    let history = History::load(ctx, question.about.account())?;
+    for link in poll.meeting().list_links(&history).iter().filter(|link| link.until.is_none()) {
+        if !canvassers::is_harmless(ctx, poll, &history, link)? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// Lists the questions about who is behind these accounts.
