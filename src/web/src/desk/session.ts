@@ -7,6 +7,7 @@ import { offline, type Refused } from '../base/api.ts';
 import { signInAs } from '../base/demo.ts';
 import type { Schema } from '../base/query.ts';
 import { noticeClock, service } from '../base/service.ts';
+import { forgetSnapshot } from '../doors/storage.ts';
 import { languageTag } from '../i18n/index.ts';
 import { beginAttempt, endAttempt } from './attempt.ts';
 import { forgetDrafts } from './draft.ts';
@@ -161,11 +162,18 @@ export async function requestSignInCode(body: Schema<'SignInCodeRequest'>): Prom
   return (await response.json()) as Schema<'StaffCodeSent'>;
 }
 
+/** The console shares its session with `/doors`, whose list shows who has taken part. */
+async function forgetLocalData(): Promise<void> {
+  forgetDrafts();
+  // A browser without IndexedDB holds no list.
+  await forgetSnapshot().catch(() => undefined);
+}
+
 /**
  * Ends the session, then calls `forget` to clear local data. Throws on failure, so that a user on a shared computer
  * never wrongly believes they have signed out.
  */
-export async function signOut(forget: () => void | Promise<void> = forgetDrafts): Promise<void> {
+export async function signOut(forget: () => void | Promise<void> = forgetLocalData): Promise<void> {
   const close = (): Promise<Response> => send('DELETE', 'sessions/current', { Authorization: `Bearer ${token}` });
   let response = await close();
   // The access token may have expired while the session is still valid.

@@ -11,20 +11,32 @@ import ProblemNote from '../base/parts/ProblemNote.vue';
 import { COMMON_TEXTS } from '../base/words.ts';
 import SignInForm from '../desk/entry/SignInForm.vue';
 import { session } from '../desk/session.ts';
+import { nameStair } from '../desk/words.ts';
 import { t } from '../i18n/index.ts';
 import { dropSecondTap } from '../vote/taps.ts';
-import { applyVisitChanges, groupByStair, type Door, type Note, type Outcome } from './doors.ts';
+import CallScreen from './CallScreen.vue';
 import DoorScreen from './DoorScreen.vue';
+import { applyVisitChanges, type Home, type Note, type Outcome } from './homes.ts';
 import HomeScreen from './HomeScreen.vue';
-import { applyResponses, type DoorResponse, type Household } from './households.ts';
-import { enqueueEntry, now, phone, refresh, startSync, pendingEntries } from './phone.ts';
+import { applyResponses, countUnanswered, type DoorResponse, type Household } from './households.ts';
+import {
+  enqueueEntry,
+  isSignedOut,
+  isSignInPostponed,
+  now,
+  phone,
+  refresh,
+  startSync,
+  pendingEntries,
+} from './phone.ts';
 import { goBack, goTo, place } from './place.ts';
 import QueuePart from './QueuePart.vue';
-import { describeDoor, findStair } from './rounds.ts';
+import { findTodo, listCells } from './rounds.ts';
 import ScanScreen from './ScanScreen.vue';
+import { groupByStair } from './stairs.ts';
 import StairScreen from './StairScreen.vue';
 import type { ListRound, Round } from './storage.ts';
-import { describeHousehold, OUTCOMES, TEXTS } from './words.ts';
+import { describeHousehold, nameScanner, OUTCOMES, TEXTS, toAsk } from './words.ts';
 
 const hasStartFailed = ref(false);
 function start(): void {
@@ -38,10 +50,10 @@ watch(() => session.state === 'in', refresh);
 const snapshot = computed(() => (session.me && session.me.id !== phone.snapshot?.account ? undefined : phone.snapshot));
 const rounds = computed((): Round[] => {
   if (!snapshot.value) return [];
-  const { account, name } = snapshot.value;
+  const visitor = snapshot.value;
   return snapshot.value.rounds.map((stored) => {
     const changes = pendingEntries.value.flatMap((tap) => ('poll' in tap && tap.poll === stored.poll ? [tap] : []));
-    return { ...stored, doors: applyVisitChanges(stored.doors, changes, account, name) };
+    return { ...stored, doors: applyVisitChanges(stored.doors, changes, visitor) };
   });
 });
 const lists = computed((): ListRound[] =>
@@ -54,7 +66,9 @@ const lists = computed((): ListRound[] =>
 );
 
 const round = computed(() => rounds.value.find(({ poll }) => poll === place.value.poll));
-const stair = computed(() => round.value && findStair(round.value, place.value.stair));
+const stair = computed(() =>
+  groupByStair(round.value?.doors ?? []).find(([first]) => first.number === place.value.stair),
+);
 const door = computed(() => round.value?.doors.find(({ number }) => number === place.value.door));
 
 const listRound = computed(() => lists.value.find(({ list }) => list.id === place.value.list));
@@ -70,19 +84,34 @@ watch(lists, async ({ length }) => {
 });
 
 const isHome = computed(
-  () => !(door.value || stair.value || (round.value && place.value.scans) || listStair.value || household.value),
+  () =>
+    !(door.value || stair.value || (round.value && place.value.step === 'scan') || listStair.value || household.value),
 );
-/** The poll for the footer's scan button. If there are several polls, each has its own button. */
+/** The only poll on the home screen. If there are several, each has its own scan button. */
 const onlyRound = computed(() => {
   const [first, ...others] = rounds.value.filter(({ doors }) => doors.length > 0);
   return isHome.value && others.length === 0 ? first : undefined;
 });
 
+/** The round whose scanner the footer opens. A flat's screen has its own footer. */
+const roundToScan = computed(() => {
+  if (isHome.value) return onlyRound.value?.isPaperOnly ? undefined : onlyRound.value;
+  return stair.value && !door.value && !place.value.step && !round.value?.isPaperOnly ? round.value : undefined;
+});
+
+/** A list that cannot be refreshed must not look current, so signing in comes first. */
+const asksToSignIn = computed(() => isSignedOut.value && !isSignInPostponed.value && !hasStartFailed.value);
+
+const signInMain = useTemplateRef<HTMLElement>('signInMain');
 const main = useTemplateRef<HTMLElement>('main');
 watch(place, () => main.value?.focus({ preventScroll: true }), { flush: 'post' });
 
 /** The most recently recorded visit, which can be undone. */
-const last = shallowRef<{ round: Round; door: Door; id: string; outcome: Outcome }>();
+const last = shallowRef<{ round: Round; door: Home; id: string; outcome: Outcome }>();
+/** The approval screen has its own footer. */
+const isApproving = ref(false);
+watch(place, () => (isApproving.value = false));
+const undoable = computed(() => (door.value || listRound.value || isApproving.value ? undefined : last.value));
 const hasStorageFailed = ref(false);
 let isStoring = false;
 
@@ -96,7 +125,7 @@ async function store(act: () => Promise<void>): Promise<void> {
   isStoring = false;
 }
 
-const record = (round: Round, door: Door, { photo, ...note }: Note): Promise<void> =>
+const record = (round: Round, door: Home, { photo, ...note }: Note): Promise<void> =>
   store(async () => {
     const id = randomKey();
     await enqueueEntry(
@@ -109,7 +138,7 @@ const record = (round: Round, door: Door, { photo, ...note }: Note): Promise<voi
     await goBack();
   });
 
-const withdraw = (round: Round, door: Door, id: string): Promise<void> =>
+const withdraw = (round: Round, door: Home, id: string): Promise<void> =>
   store(async () => {
     await enqueueEntry(round.community, door, { poll: round.poll, withdraws: id });
     last.value = undefined;
@@ -133,39 +162,54 @@ const recordResponse = (
 </script>
 
 <template>
-  <PhoneFrame :reads="() => main?.innerText ?? ''" @click.capture="dropSecondTap">
+  <PhoneFrame :reads="() => (signInMain ?? main)?.innerText ?? ''" @click.capture="dropSecondTap">
     <template #head>
-      <BrandMark v-if="isHome" />
-      <button v-else type="button" class="tool back" @click="goBack">
-        <AppIcon :icon="ChevronLeft" />
-        <span>{{ t(TEXTS.back) }}</span>
-      </button>
+      <BrandMark v-if="isHome || asksToSignIn" />
+      <template v-else>
+        <button type="button" class="tool back" @click="goBack">
+          <AppIcon :icon="ChevronLeft" />
+          <span>{{ t(TEXTS.back) }}</span>
+        </button>
+        <b lang="zh-CN">{{ phone.snapshot?.name }}</b>
+      </template>
     </template>
     <template #below><QueuePart v-if="phone.snapshot" /></template>
-    <main ref="main" tabindex="-1" :class="{ tinted: phone.snapshot && isHome }">
+    <main v-if="asksToSignIn" ref="signInMain">
+      <h1>{{ t(phone.snapshot ? TEXTS.signInAgain : TEXTS.heading) }}</h1>
+      <SignInForm :known="phone.snapshot?.login ?? ''" />
+      <p v-if="phone.snapshot">
+        <button type="button" class="quiet" @click="isSignInPostponed = true">{{ t(TEXTS.postpone) }}</button>
+      </p>
+    </main>
+    <!-- This is only hidden, so that a signature survives a session that expires. -->
+    <main v-show="!asksToSignIn" ref="main" tabindex="-1" :class="{ tinted: phone.snapshot && isHome }">
       <template v-if="!phone.snapshot">
         <h1>{{ t(TEXTS.heading) }}</h1>
         <template v-if="hasStartFailed">
           <p class="panel bad" role="alert">{{ t(TEXTS.noDatabase) }}</p>
           <button type="button" class="button main" @click="start">{{ t(COMMON_TEXTS.again) }}</button>
         </template>
-        <SignInForm v-else-if="session.state === 'out' || session.interrupted" />
         <ProblemNote v-else-if="phone.problem" :problem="phone.problem" @again="refresh" />
         <p v-else>{{ t(COMMON_TEXTS.waiting) }}</p>
       </template>
       <template v-else-if="round && !isHome">
         <p v-if="rounds.length > 1" class="panel" lang="zh-CN">{{ round.title }}</p>
+        <ScanScreen v-if="place.step === 'scan'" :round="round" @found="isApproving = true" />
+        <CallScreen v-else-if="door && place.step === 'call'" :home="door" :round="round" />
         <DoorScreen
-          v-if="door"
+          v-else-if="door"
           :key="door.number"
-          :door="door"
-          :poll="round.poll"
-          :photo-rule="round.photoRule"
+          :home="door"
+          :round="round"
           @note="record(round, door, $event)"
           @withdraw="withdraw(round, door, $event)"
         />
-        <ScanScreen v-else-if="place.scans" :doors="round.doors" />
-        <StairScreen v-else-if="stair" :doors="stair" :describe="describeDoor.bind(undefined, round)" />
+        <StairScreen
+          v-else-if="stair"
+          :name="nameStair(stair[0])"
+          :count="findTodo(round, stair).text"
+          :cells="listCells(round, stair)"
+        />
       </template>
       <template v-else-if="listRound && !isHome">
         <component
@@ -178,24 +222,33 @@ const recordResponse = (
         />
         <template v-else-if="listStair">
           <p class="hint" lang="zh-CN">{{ listRound.list.title }}</p>
-          <StairScreen :doors="listStair" :describe="describeHousehold" />
+          <StairScreen
+            :name="nameStair(listStair[0])"
+            :count="toAsk(countUnanswered(listStair))"
+            :cells="listStair.map(describeHousehold)"
+          />
         </template>
       </template>
       <HomeScreen v-else :rounds="rounds" :lists="lists" :scans="!onlyRound" />
-      <div v-if="hasStorageFailed || (last && !door && !listRound) || onlyRound" class="foot">
+      <div v-if="hasStorageFailed || undoable || roundToScan" class="foot">
         <p v-if="hasStorageFailed" class="panel bad" role="alert">{{ t(TEXTS.noStorage) }}</p>
-        <p v-else-if="last && !door && !listRound" class="undo" role="status">
+        <p v-else-if="undoable" class="undo" role="status">
           <span>
             <AppIcon class="is-good" :icon="Check" />
-            {{ t(room(last.door)) }}
-            {{ t(OUTCOMES[last.outcome]) }}
+            {{ t(room(undoable.door)) }}
+            {{ t(OUTCOMES[undoable.outcome]) }}
           </span>
-          <button type="button" class="button" @click="withdraw(last.round, last.door, last.id)">
+          <button type="button" class="button" @click="withdraw(undoable.round, undoable.door, undoable.id)">
             {{ t(TEXTS.undo) }}
           </button>
         </p>
-        <button v-if="onlyRound" type="button" class="button main" @click="goTo({ poll: onlyRound.poll, scans: true })">
-          <AppIcon :icon="ScanLine" />{{ t(TEXTS.scan) }}
+        <button
+          v-if="roundToScan"
+          type="button"
+          class="button main"
+          @click="goTo({ poll: roundToScan.poll, step: 'scan' })"
+        >
+          <AppIcon :icon="ScanLine" />{{ t(nameScanner(roundToScan)) }}
         </button>
       </div>
     </main>

@@ -1,142 +1,165 @@
 <script setup lang="ts">
-/** Records the outcome of a visit to one flat, and lists earlier visits. */
-import { Check } from 'lucide';
+/** One flat's screen: any delivery that is due, the registration code, the outcomes and the earlier visits. */
+import { Check, Phone, ScanLine } from 'lucide';
 import { computed, ref } from 'vue';
 import { fetchJson } from '../base/api.ts';
 import { deadline, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
-import type { Schema } from '../base/query.ts';
+import QrCode from '../base/QrCode.vue';
+import { hasPublicAddress } from '../base/service.ts';
 import { labelled } from '../desk/words.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
-import AppointmentForm from './AppointmentForm.vue';
-import { findRequest, findWish, getDoorStatus, needsVisit, type Door, type Note, type Request } from './doors.ts';
 import HandOverForm from './HandOverForm.vue';
+import { isDelivery, isDone, needsVisit, type Home, type Note, type Request } from './homes.ts';
+import OnlineProblem from './OnlineProblem.vue';
 import { phone, refresh } from './phone.ts';
-import { offersReminders } from './reminders.ts';
+import { goTo } from './place.ts';
+import type { Round } from './storage.ts';
 import VisitText from './VisitText.vue';
-import { alsoOwns, OUTCOMES, promisedBy, STATUSES, TEXTS, TONES } from './words.ts';
+import { alsoOwns, OUTCOMES, promisedBy, STATES, TEXTS } from './words.ts';
 
-const { door, poll, photoRule } = defineProps<{ door: Door; poll: string; photoRule: Schema<'PhotoRule'> }>();
+const { home, round } = defineProps<{ home: Home; round: Round }>();
 const emit = defineEmits<{ note: [Note]; withdraw: [id: string] }>();
-const form = ref<'hand_over' | 'appointment'>();
-const status = computed(() => getDoorStatus(door));
-const isPaperOnly = computed(() => phone.snapshot?.rounds.some((round) => round.poll === poll && round.isPaperOnly));
-const mayBeWitness = computed(() => phone.snapshot?.rounds.some((round) => round.poll === poll && round.mayBeWitness));
-const otherFlats = computed(() => {
-  const sharedFlats = phone.snapshot?.rounds.find((round) => round.poll === poll)?.sharedFlats ?? [];
-  return sharedFlats.find(({ number, is_main: isMain }) => isMain && number === door.number)?.others ?? [];
+
+const DOOR_OUTCOMES = ['wants_paper', 'away', 'nobody_home', 'declined'] as const;
+
+const isHandingOver = ref(false);
+const isOwn = ({ by }: { by: string }): boolean => by === phone.snapshot?.account;
+const hasDelivered = computed(() => home.visits.some((visit) => isOwn(visit) && isDelivery(visit)));
+const findRequest = (wants: Request['wants']): Request | undefined =>
+  home.requests?.find((request) => request.wants === wants && needsVisit(request));
+
+/** Whoever carries the slip cannot approve its owner, so it is not offered together with a call. */
+const slipToDeliver = computed(() =>
+  home.delivery === 'waiting' && !round.isPaperOnly && !isDone(home) && home.action !== 'call' ? home.slip : undefined,
+);
+const canRegister = computed(
+  () => round.takesChecks && hasPublicAddress() && ['waiting', 'delivered', 'photo_rejected'].includes(home.state),
+);
+const registrationLink = computed(() => {
+  const flat = encodeURIComponent(JSON.stringify([home.building, home.stair, home.room]));
+  return `${location.origin}/e/${round.community}#/register/${flat}`;
 });
-const WISHES = ['wants_paper', 'wants_help', 'wants_reminder'] as const;
-const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' || offersReminders.value));
+const canLoseSlip = computed(
+  () => !round.isPaperOnly && home.delivery === 'handed_over' && !isDone(home) && !findRequest('slip'),
+);
 
 function describeRequest(request: Request): Bilingual {
   if (!needsVisit(request)) return TEXTS.reportedAway;
   if (request.wants === 'paper') return TEXTS.askedPaper;
   if (request.state === 'ready') return TEXTS.slipReady;
-  return door.state === 'waiting' ? TEXTS.awaitsSlip : TEXTS.askedSlip;
+  return home.delivery === 'waiting' ? TEXTS.awaitsSlip : TEXTS.askedSlip;
 }
 
 const { sending, problem, send } = useForm();
 /** Submits the request as if it came from the owner, so that it appears in their My Home. */
 const reportLostSlip = (): Promise<void> =>
   send(async () => {
-    const body = { building: door.building, stair: door.stair, room: door.room, wants: 'slip' };
-    await fetchJson(`polls/${encodeURIComponent(poll)}/voter-requests`, { body });
+    const body = { building: home.building, stair: home.stair, room: home.room, wants: 'slip' };
+    await fetchJson(`polls/${encodeURIComponent(round.poll)}/voter-requests`, { body });
     refresh();
   });
 
 function handToOwner(slip: string): void {
-  if (photoRule === 'always') form.value = 'hand_over';
+  if (round.photoRule === 'always') isHandingOver.value = true;
   else emit('note', { outcome: 'in_person', slip, recipient: { signed_stub: true } });
 }
 </script>
 
 <template>
-  <h1>{{ t(room(door)) }}</h1>
-  <p>
-    <span lang="zh-CN">{{ door.name }}</span>
+  <h1>{{ t(room(home)) }}</h1>
+  <p class="door-owner">
+    <span lang="zh-CN">{{ home.name }}</span>
     {{ ' ' }}
-    <span class="tag" :class="TONES[status]">{{ t(STATUSES[status]) }}</span>
+    <span class="tag" :class="{ good: isDone(home) }">{{ t(STATES[home.state]) }}</span>
     {{ ' ' }}
-    <span class="hint keep">{{ door.serial }}</span>
+    <span v-if="home.marks.includes('away')" class="tag warn">{{ t(OUTCOMES.away) }}</span>
+    {{ ' ' }}
+    <span v-if="slipToDeliver" class="hint keep">{{ home.serial }}</span>
   </p>
-  <p v-if="otherFlats.length > 0" class="hint">{{ t(alsoOwns(otherFlats.map(room))) }}</p>
+  <p v-if="home.other_flats.length > 0" class="hint">{{ t(alsoOwns(home.other_flats.map(room))) }}</p>
   <HandOverForm
-    v-if="form === 'hand_over' && door.slip"
-    :slip="door.slip"
-    :photo-rule="photoRule"
+    v-if="isHandingOver && slipToDeliver"
+    :slip="slipToDeliver"
+    :photo-rule="round.photoRule"
     @note="emit('note', $event)"
   />
-  <AppointmentForm
-    v-else-if="form === 'appointment'"
-    @agreed="emit('note', { outcome: 'come_back', come_back_at: $event })"
-  />
   <template v-else>
-    <p v-if="door.is_owner_unknown" class="panel warn">{{ t(TEXTS.ownerUnknown) }}</p>
-    <p v-if="status === 'conflict'" class="panel bad">{{ t(TEXTS.conflict) }}</p>
-    <p v-for="request in door.requests" :key="request.wants" class="panel warn" role="status">
+    <p v-if="home.is_owner_unknown && !isDone(home)" class="panel warn">{{ t(TEXTS.ownerUnknown) }}</p>
+    <p v-if="home.visits.some(({ conflicts }) => conflicts)" class="panel bad">{{ t(TEXTS.conflict) }}</p>
+    <p v-for="request in home.requests" :key="request.id" class="panel warn" role="status">
       {{ t(describeRequest(request)) }}
       <b v-if="needsVisit(request)">{{ t(promisedBy(short(deadline(request.due)))) }}</b>
     </p>
-    <p v-if="status === 'no_slip'" class="panel warn">{{ t(TEXTS.noSlip) }}</p>
-    <p v-if="door.state === 'handed_over' && door.deliverer">{{ t(labelled(TEXTS.deliverer, door.deliverer)) }}</p>
-    <p v-if="isPaperOnly" class="panel">{{ t(TEXTS.paperOnly) }}</p>
-    <template v-else-if="door.state === 'waiting' && door.slip">
-      <p v-if="mayBeWitness" class="panel warn">{{ t(TEXTS.witnessWarning) }}</p>
-      <button type="button" class="button main" @click="handToOwner(door.slip)">
+    <p v-if="home.action === 'replace_slip' && !findRequest('slip')" class="panel warn">{{ t(TEXTS.noSlip) }}</p>
+    <p v-if="home.action === 'hand_over_paper'" class="panel warn">{{ t(TEXTS.handOverPaper) }}</p>
+
+    <template v-if="slipToDeliver">
+      <p v-if="round.takesChecks && home.registration" class="panel warn">{{ t(TEXTS.witnessWarning) }}</p>
+      <button type="button" class="button main" @click="handToOwner(slipToDeliver)">
         <AppIcon :icon="Check" />{{ t(TEXTS.quick) }}
       </button>
-      <button type="button" class="button" @click="form = 'hand_over'">{{ t(TEXTS.other) }}</button>
+      <div class="pair delivery">
+        <button type="button" class="button" @click="isHandingOver = true">{{ t(TEXTS.other) }}</button>
+        <button type="button" class="button" @click="emit('note', { outcome: 'refused' })">
+          {{ t(OUTCOMES.refused) }}
+        </button>
+      </div>
     </template>
+    <button v-if="home.action === 'call'" type="button" class="button main" @click="goTo({ step: 'call' })">
+      <AppIcon :icon="Phone" />{{ t(TEXTS.call) }}
+    </button>
     <button
-      v-if="findWish(door) || (status === 'come_back' && door.state !== 'waiting')"
+      v-if="home.wish || findRequest('paper')"
       type="button"
       class="button"
       @click="emit('note', { outcome: 'wish_met' })"
     >
       {{ t(OUTCOMES.wish_met) }}
     </button>
-    <div class="pair">
-      <button type="button" class="button" @click="emit('note', { outcome: 'nobody_home' })">
-        {{ t(OUTCOMES.nobody_home) }}
-      </button>
-      <button type="button" class="button" @click="form = 'appointment'">{{ t(OUTCOMES.come_back) }}</button>
-      <button v-for="outcome in wishes" :key="outcome" type="button" class="button" @click="emit('note', { outcome })">
+
+    <div v-if="canRegister" class="invite">
+      <QrCode :text="registrationLink" :label="t(TEXTS.registrationCode)" />
+      <p>
+        <b>{{ t(TEXTS.scanToRegister) }}</b>
+        {{ t(hasDelivered || slipToDeliver ? TEXTS.colleagueChecks : TEXTS.thenScan) }}
+      </p>
+    </div>
+    <div v-if="!isDone(home)" class="pair">
+      <button
+        v-for="outcome in DOOR_OUTCOMES"
+        :key="outcome"
+        type="button"
+        class="button"
+        @click="emit('note', { outcome })"
+      >
         {{ t(OUTCOMES[outcome]) }}
       </button>
-      <button
-        v-if="door.state === 'waiting'"
-        type="button"
-        class="button"
-        @click="emit('note', { outcome: 'refused' })"
-      >
-        {{ t(OUTCOMES.refused) }}
-      </button>
-      <button
-        v-if="!isPaperOnly && door.state === 'handed_over' && !findRequest(door, 'slip')"
-        type="button"
-        class="button"
-        :disabled="sending"
-        @click="reportLostSlip"
-      >
-        {{ t(TEXTS.slipLost) }}
-      </button>
     </div>
-    <p v-if="problem" class="panel bad" role="alert" tabindex="-1">
-      {{ problem.code === 'offline' ? t(TEXTS.slipLostNeedsSignal) : problem.message }}
+
+    <p v-if="home.deliverer && !home.visits.some(isDelivery)" class="visit">
+      {{ t(labelled(TEXTS.deliverer, home.deliverer)) }}
     </p>
-    <h2 v-if="door.visits.length > 0">{{ t(TEXTS.history) }}</h2>
-    <p v-for="visit in door.visits" :key="visit.id" class="panel visit">
+    <p v-for="visit in home.visits" :key="visit.id" class="visit">
       <VisitText :visit="visit" />
-      <button
-        v-if="visit.by === phone.snapshot?.account"
-        type="button"
-        class="button"
-        @click="emit('withdraw', visit.id)"
-      >
+      <button v-if="isOwn(visit)" type="button" class="button" @click="emit('withdraw', visit.id)">
         {{ t(TEXTS.undo) }}
       </button>
     </p>
+    <p v-if="canLoseSlip">
+      <button type="button" class="quiet" :disabled="sending" @click="reportLostSlip">{{ t(TEXTS.slipLost) }}</button>
+    </p>
+    <OnlineProblem :problem="problem" />
+    <div v-if="round.takesChecks && !isDone(home) && !hasDelivered" class="foot">
+      <button
+        type="button"
+        class="button"
+        :class="{ main: !slipToDeliver && home.action !== 'call' }"
+        @click="goTo({ step: 'scan' })"
+      >
+        <AppIcon :icon="ScanLine" />{{ t(TEXTS.scanOwner) }}
+      </button>
+    </div>
   </template>
 </template>

@@ -7,7 +7,7 @@ import ChoiceField from '../base/parts/ChoiceField.vue';
 import TextField from '../base/parts/TextField.vue';
 import type { Schema } from '../base/query.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
-import type { Note } from './doors.ts';
+import type { Note } from './homes.ts';
 import { encodePhoto, explainUnusablePhoto } from './photo.ts';
 import SignaturePad from './SignaturePad.vue';
 import { OUTCOMES, RELATIONS, SIGNATURES, TEXTS } from './words.ts';

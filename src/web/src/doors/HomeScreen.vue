@@ -1,23 +1,24 @@
 <script setup lang="ts">
-/** Lists the flats that need another visit, followed by all stairwells. */
+/** Lists the homes that were promised a visit, followed by all stairwells. */
 import { Building2, ChevronRight, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
+import { ref } from 'vue';
 import { extentSaid } from '../base/extent.ts';
+import { moment, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import FormProblem from '../base/parts/FormProblem.vue';
-import { signOut } from '../desk/session.ts';
 import { nameStair } from '../desk/words.ts';
 import { describeState, PURPOSES } from '../community/lists/headline.ts';
-import { t, type Bilingual } from '../i18n/index.ts';
-import CareList from './CareList.vue';
-import { findDue, groupByStair, needsFollowUp, type Door } from './doors.ts';
+import { t } from '../i18n/index.ts';
 import { countUnanswered } from './households.ts';
 import { hasPersistentStorage, needsSafari, opensOffline } from './offline.ts';
-import { phone, refresh } from './phone.ts';
+import { isSignedOut, leave, pendingEntries, phone, refresh, rejectedEntries } from './phone.ts';
 import { goTo } from './place.ts';
-import { summarizeStair } from './rounds.ts';
-import { forgetSnapshot, type ListRound, type Round } from './storage.ts';
-import { TEXTS, toAsk } from './words.ts';
+import PromisedList from './PromisedList.vue';
+import { findTodo } from './rounds.ts';
+import { groupByStair } from './stairs.ts';
+import type { ListRound, Round } from './storage.ts';
+import { listFrom, nameScanner, TEXTS, toAsk } from './words.ts';
 
 defineProps<{
   rounds: readonly Round[];
@@ -25,11 +26,17 @@ defineProps<{
   /** Whether each poll shows its own scan button. */
   scans: boolean;
 }>();
-function listStairs(round: Round): { first: Door; text: Bilingual; isDone: boolean }[] {
-  const returned = new Set(round.returned);
-  return groupByStair(round.doors).map((doors) => ({ first: doors[0], ...summarizeStair(returned, doors) }));
-}
+const listStairs = (round: Round) =>
+  groupByStair(round.doors).map((stair) => ({ first: stair[0], ...findTodo(round, stair) }));
+
 const { problem, send } = useForm();
+const countUnsent = (): number => pendingEntries.value.length + rejectedEntries.value.length;
+const isWarned = ref(false);
+
+function signOut(): void {
+  isWarned.value = countUnsent() > 0;
+  if (!isWarned.value) void send(leave);
+}
 </script>
 
 <template>
@@ -37,8 +44,12 @@ const { problem, send } = useForm();
   <p v-if="needsSafari" class="note warn">
     <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.useSafari) }}
   </p>
-  <p v-if="phone.problem" class="note warn">
-    <AppIcon :icon="WifiOff" />{{ phone.problem.code === 'offline' ? t(TEXTS.noSignal) : phone.problem.message }}
+  <p v-if="phone.problem || isSignedOut" class="note warn">
+    <AppIcon :icon="WifiOff" />
+    <span>
+      {{ phone.problem?.code === 'offline' ? t(TEXTS.noSignal) : phone.problem?.message }}
+      {{ t(phone.snapshot?.loadedAt ? listFrom(short(moment(phone.snapshot.loadedAt))) : TEXTS.oldList) }}
+    </span>
   </p>
   <p v-if="phone.taps.some(({ account }) => account !== phone.snapshot?.account)" class="note warn">
     <AppIcon :icon="TriangleAlert" />{{ t(TEXTS.others) }}
@@ -54,17 +65,18 @@ const { problem, send } = useForm();
     <p v-if="round.extent" class="hint">
       {{ t(TEXTS.scope) }}{{ t(extentSaid(round.extent)) }}
     </p>
-    <button v-if="scans" type="button" class="button main" @click="goTo({ poll: round.poll, scans: true })">
-      <AppIcon :icon="ScanLine" />{{ t(TEXTS.scan) }}
+    <button
+      v-if="scans && !round.isPaperOnly"
+      type="button"
+      class="button main"
+      @click="goTo({ poll: round.poll, step: 'scan' })"
+    >
+      <AppIcon :icon="ScanLine" />{{ t(nameScanner(round)) }}
     </button>
-    <CareList
-      :heading="TEXTS.promised"
-      :poll="round.poll"
-      :doors="round.doors.filter((door) => findDue(door) !== '')"
-    />
+    <PromisedList :round="round" />
     <div class="card list">
       <button
-        v-for="{ first, text, isDone } in listStairs(round)"
+        v-for="{ first, text, homes } in listStairs(round)"
         :key="first.number"
         type="button"
         class="go"
@@ -74,18 +86,13 @@ const { problem, send } = useForm();
         <span class="grow">
           <b>{{ t(nameStair(first)) }}</b>
           {{ ' ' }}
-          <span class="small" :class="isDone ? 'is-good' : 'soft'">
+          <span class="small" :class="homes.length === 0 ? 'is-good' : 'soft'">
             {{ t(text) }}
           </span>
         </span>
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>
-    <CareList
-      :heading="TEXTS.care"
-      :poll="round.poll"
-      :doors="round.doors.filter((door) => needsFollowUp(door) && !findDue(door))"
-    />
   </section>
   <section v-for="{ list, households } in lists.filter((round) => round.households.length > 0)" :key="list.id">
     <h2 lang="zh-CN">{{ list.title }}</h2>
@@ -116,12 +123,16 @@ const { problem, send } = useForm();
     {{ t(hasPersistentStorage ? TEXTS.stored : TEXTS.mayBeCleared) }}
   </p>
   <FormProblem :problem="problem" />
+  <div v-if="isWarned && countUnsent() > 0" class="panel warn" role="alert">
+    <p>{{ t(TEXTS.unsentStay) }}</p>
+    <button type="button" class="button danger" @click="send(leave)">{{ t(TEXTS.signOutAnyway) }}</button>
+  </div>
   <div class="card list">
     <button type="button" class="go" :disabled="phone.sending" @click="refresh">
       <AppIcon :icon="RefreshCw" />
       <span>{{ t(TEXTS.refresh) }}</span>
     </button>
-    <button type="button" class="go" @click="send(() => signOut(forgetSnapshot))">
+    <button type="button" class="go" @click="signOut">
       <AppIcon :icon="LogOut" />
       <span><span lang="zh-CN">{{ phone.snapshot?.name }}</span> · {{ t(TEXTS.signOut) }}</span>
     </button>

@@ -1,15 +1,12 @@
 <script setup lang="ts">
-/** A permanent status line showing how many entries are waiting to upload, and why. */
+/** A status line showing how many entries are waiting to upload, and why. */
 import { CloudCheck, CloudUpload } from 'lucide';
 import { translateFlat } from '../base/flat-label.ts';
 import { useForm } from '../base/form.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
-import FoldPart from '../base/parts/FoldPart.vue';
 import FormProblem from '../base/parts/FormProblem.vue';
-import SignInForm from '../desk/entry/SignInForm.vue';
-import { session } from '../desk/session.ts';
 import { langOf, t } from '../i18n/index.ts';
-import { phone, rejectedEntries, resolveRejectedEntry, pendingEntries } from './phone.ts';
+import { isSignedOut, isSignInPostponed, rejectedEntries, resolveRejectedEntry, pendingEntries } from './phone.ts';
 import { OUTCOMES, TEXTS, unsent } from './words.ts';
 
 const { problem, send } = useForm();
@@ -19,12 +16,12 @@ const { problem, send } = useForm();
   <p v-if="pendingEntries.length + rejectedEntries.length > 0" class="queue warn">
     <AppIcon :icon="CloudUpload" />{{ t(unsent(pendingEntries.length + rejectedEntries.length)) }}
   </p>
-  <p v-else class="queue is-good">
+  <p v-else-if="!isSignedOut" class="queue is-good">
     <AppIcon :icon="CloudCheck" />{{ t(TEXTS.sent) }}
   </p>
-  <FoldPart v-if="session.state === 'out' || session.interrupted" :title="t(TEXTS.signIn)">
-    <SignInForm :known="phone.snapshot?.login ?? ''" />
-  </FoldPart>
+  <button v-if="isSignInPostponed" type="button" class="queue warn" @click="isSignInPostponed = false">
+    {{ t(TEXTS.signIn) }}
+  </button>
   <div v-for="tap in rejectedEntries.slice(0, 1)" :key="tap.key" class="panel bad" role="alert">
     <p>
       <b>{{ t(TEXTS.refused) }}</b>

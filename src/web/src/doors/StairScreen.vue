@@ -1,29 +1,29 @@
-<script setup lang="ts" generic="T extends Flat">
+<script setup lang="ts">
 /** Shows the flats in a stairwell, with one row per floor. */
-import { nameStair } from '../desk/words.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
-import { groupByFloor, type Flat } from './doors.ts';
 import { goTo } from './place.ts';
+import { groupByFloor, type Cell } from './stairs.ts';
 
-defineProps<{
-  doors: readonly [T, ...T[]];
-  describe: (door: T) => { key: number | string; word: Bilingual; tone: string };
-}>();
+defineProps<{ name: Bilingual; count: Bilingual; cells: readonly Cell[] }>();
 </script>
 
 <template>
-  <h1>{{ t(nameStair(doors[0])) }}</h1>
-  <div v-for="floor in groupByFloor(doors)" :key="floor[0].room" class="floor">
+  <div class="stair-head">
+    <h1>{{ t(name) }}</h1>
+    <b class="small" :class="cells.some(({ tone }) => tone === 'todo') ? 'is-warn' : 'is-good'">{{ t(count) }}</b>
+  </div>
+  <div v-for="floor in groupByFloor(cells)" :key="floor[0].room" class="floor">
     <button
-      v-for="door in floor"
-      :key="`${describe(door).key}/${door.room}`"
+      v-for="{ room, voter, word, tone } in floor"
+      :key="`${voter}/${room}`"
       type="button"
       class="door"
-      :class="describe(door).tone"
-      @click="goTo({ door: describe(door).key })"
+      :class="tone"
+      :disabled="voter === undefined"
+      @click="voter !== undefined && goTo({ door: voter })"
     >
-      <b lang="zh-CN">{{ door.room }}</b>
-      {{ t(describe(door).word) }}
+      <b lang="zh-CN">{{ room }}</b>
+      {{ t(word) }}
     </button>
   </div>
 </template>

@@ -2,22 +2,25 @@
  * The upload queue. Entries are saved on the phone, then uploaded in order. An entry is removed only after the server
  * responds, and the server detects repeats by ID, so a crash can neither lose nor duplicate one.
  */
-import { computed, shallowReactive } from 'vue';
+import { computed, ref, shallowReactive, watch } from 'vue';
 import type { Refused } from '../base/api.ts';
 import { room } from '../base/figures.ts';
 import { asRefused, type Schema } from '../base/query.ts';
 import { api, read } from '../desk/client.ts';
-import { resume, session } from '../desk/session.ts';
+import { resume, session, signOut } from '../desk/session.ts';
 import { readWhole } from '../desk/whole.ts';
 import type { NamedList } from '../community/lists/list.ts';
-import type { Flat } from './doors.ts';
+import type { Home } from './homes.ts';
+import type { Flat } from './stairs.ts';
 import {
   addEntry,
+  forgetSnapshot,
   setEntryError,
   readAll,
   readPhoto,
   removeEntry,
   saveSnapshot,
+  updateSnapshot,
   type ListRound,
   type Report,
   type Round,
@@ -30,6 +33,7 @@ const REQUEST_TIMEOUT_MS = 60_000;
 const SYNC_INTERVAL_MS = 15_000;
 /** The flats are reloaded at this interval to show colleagues' visits. */
 const REFRESH_INTERVAL_MS = 120_000;
+const PAGE_SIZE = 200;
 
 export const phone = shallowReactive<{
   snapshot: Snapshot | undefined;
@@ -47,6 +51,11 @@ const accountEntries = computed(() => phone.taps.filter(({ account }) => account
 export const pendingEntries = computed(() => accountEntries.value.filter(({ refusal }) => !refusal));
 export const rejectedEntries = computed(() => accountEntries.value.filter(({ refusal }) => refusal));
 
+export const isSignedOut = computed(() => session.state === 'out' || session.interrupted);
+/** Set if she has lost the signal again before she could sign in, and carries on with the stored list. */
+export const isSignInPostponed = ref(false);
+watch(isSignedOut, () => (isSignInPostponed.value = false));
+
 /** Estimates the server's current time. */
 export const now = (): number => Date.now() + (phone.snapshot?.skew ?? 0);
 
@@ -54,13 +63,21 @@ async function reload(): Promise<void> {
   [phone.snapshot, phone.taps] = await readAll();
 }
 
-function withTimeout(): { signal: AbortSignal } {
+async function eraseEndedRounds(): Promise<void> {
+  const isRunning = ({ closesAt }: Round): boolean => !closesAt || now() < Date.parse(closesAt);
+  if (phone.snapshot?.rounds.every(isRunning) !== false) return;
+
+  await updateSnapshot((old) => ({ ...old, rounds: old.rounds.filter(isRunning) }));
+  await reload();
+}
+
+export function withTimeout(): { signal: AbortSignal } {
   const controller = new AbortController();
   setTimeout(() => controller.abort(), REQUEST_TIMEOUT_MS);
   return { signal: controller.signal };
 }
 
-async function postVisitChange(tap: Extract<Tap, { poll: string }>): Promise<Schema<'Door'>> {
+async function postVisitChange(tap: Extract<Tap, { poll: string }>): Promise<Home> {
   const path = { community: tap.community, poll: tap.poll };
   if ('withdraws' in tap) {
     return read(
@@ -125,6 +142,7 @@ async function uploadEntry(tap: Tap): Promise<void> {
 }
 
 let readAt = 0;
+let isLeaving = false;
 
 /** Loads a community's open consultations, each with the offset between the server's clock and the phone's. */
 async function loadConsultations(community: string): Promise<[ListRound, number][]> {
@@ -141,6 +159,35 @@ async function loadConsultations(community: string): Promise<[ListRound, number]
     rounds.push([{ community, list, households: households.items }, Date.parse(households.now) - Date.now()]);
   }
   return rounds;
+}
+
+/** Loads a poll's homes, with the offset between the server's clock and the phone's. */
+async function loadRound(community: string, poll: string, title: string): Promise<[Round, number]> {
+  const path = { community, poll };
+  const summary = await read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', { params: { path }, ...withTimeout() }),
+  );
+  const clockOffset = Date.parse(summary.now) - Date.now();
+
+  const details = await read(api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...withTimeout() }));
+  const doors = await readWhole((cursor) => {
+    const params = { path, query: { limit: PAGE_SIZE, ...(cursor && { cursor }) } };
+    return read(api.GET('/api/v1/communities/{community}/polls/{poll}/homes', { params, ...withTimeout() }));
+  });
+
+  const round = {
+    ...path,
+    title,
+    extent: details.extent,
+    isPaperOnly: summary.paper_only,
+    takesChecks: details.identity_checks !== undefined,
+    isOpen: details.state === 'open',
+    closesAt: details.meeting?.closes,
+    photoRule: summary.photo_rule,
+    doors,
+    sharedFlats: summary.shared_flats,
+  };
+  return [round, clockOffset];
 }
 
 async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
@@ -162,62 +209,64 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
       skew = clockOffset;
     }
 
-    for (const { poll, title } of polls.filter(({ state }) => ['announced', 'open', 'closed'].includes(state))) {
+    for (const { poll, title } of polls.filter(({ state }) => ['announced', 'open'].includes(state))) {
       try {
-        const list = await read(
-          api.GET('/api/v1/communities/{community}/polls/{poll}/doors', {
-            params: { path: { community, poll } },
-            ...withTimeout(),
-          }),
-        );
-        skew = Date.parse(list.now) - Date.now();
-        const { extent, identity_checks: checkCount } = await read(
-          api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...withTimeout() }),
-        );
-        rounds.push({
-          community,
-          poll,
-          title: title.includes(communityName) ? title : `${communityName} ${title}`,
-          extent,
-          photoRule: list.photo_rule,
-          isPaperOnly: list.paper_only === true,
-          mayBeWitness: Boolean(checkCount) && roles.some((role) => ['teller', 'canvasser'].includes(role)),
-          doors: list.doors,
-          sharedFlats: list.shared_flats,
-          returned: list.returned,
-        });
+        const fullTitle = title.includes(communityName) ? title : `${communityName} ${title}`;
+        const [round, clockOffset] = await loadRound(community, poll, fullTitle);
+        rounds.push(round);
+        skew = clockOffset;
       } catch (reason) {
-        if (asRefused(reason).code !== 'voters_not_frozen') throw reason;
+        // A list that she may no longer see must not stay on the phone.
+        const { code, status } = asRefused(reason);
+        if (code !== 'voters_not_frozen' && status !== 403) throw reason;
       }
     }
   }
 
   const hasCommittee = communities.every((communityName) => communityName.has_committee);
-  await saveSnapshot({ account: id, name, login, skew, rounds, lists, hasCommittee });
-  readAt = Date.now();
+  if (isLeaving) return;
+  await saveSnapshot({ account: id, name, login, skew, loadedAt: Date.now() + skew, rounds, lists, hasCommittee });
   await reload();
 }
 
 /** Uploads pending entries, then reloads the flats if they are stale. */
-async function sync(): Promise<void> {
-  if (phone.sending) return;
+async function uploadAndLoad(): Promise<void> {
+  if (session.state === 'unknown') await resume();
+  for (let me = session.me; me; me = session.me) {
+    const { id } = me;
+    const tap = pendingEntries.value.find(({ account }) => account === id);
+    if (tap) {
+      await uploadEntry(tap);
+    } else if (Math.abs(Date.now() - readAt) > REFRESH_INTERVAL_MS) {
+      // A refresh that is asked for during the load needs another one.
+      readAt = Date.now();
+      await readRounds(me);
+    } else {
+      break;
+    }
+  }
+}
+
+let running: Promise<void> | undefined;
+
+function sync(): Promise<void> {
+  // A sync can wait for a password indefinitely, so this must not be part of one.
+  eraseEndedRounds().catch((reason: unknown) => (phone.problem = asRefused(reason)));
 
   phone.sending = true;
-  try {
-    if (session.state === 'unknown') await resume();
-    for (let me = session.me; me; me = session.me) {
-      const { id } = me;
-      const tap = pendingEntries.value.find(({ account }) => account === id);
-      if (tap) await uploadEntry(tap);
-      else if (Math.abs(Date.now() - readAt) > REFRESH_INTERVAL_MS) await readRounds(me);
-      else break;
-    }
-    phone.problem = undefined;
-  } catch (reason) {
-    phone.problem = asRefused(reason);
-  } finally {
-    phone.sending = false;
-  }
+  running ??= uploadAndLoad()
+    .then(
+      () => (phone.problem = undefined),
+      (reason: unknown) => {
+        readAt = 0;
+        phone.problem = asRefused(reason);
+      },
+    )
+    .finally(() => {
+      phone.sending = false;
+      running = undefined;
+    });
+  return running;
 }
 
 /** Uploads and reloads immediately. */
@@ -225,6 +274,20 @@ export function refresh(): void {
   readAt = 0;
   void sync();
 }
+
+/** Tries to upload the pending entries, and returns whether the server can now be asked about them. */
+export async function catchUp(): Promise<boolean> {
+  if (isSignedOut.value) isSignInPostponed.value = false;
+  if (pendingEntries.value.length > 0 || !session.me) await sync();
+  return pendingEntries.value.length === 0 && session.me !== undefined;
+}
+
+/** Signs out and erases the flats. */
+export const leave = (): Promise<void> =>
+  signOut(() => {
+    isLeaving = true;
+    return forgetSnapshot();
+  });
 
 /** Adds an entry to the upload queue. Throws if the phone cannot store it. */
 export async function enqueueEntry(community: string, door: Flat, report: Report, photo?: string): Promise<void> {
@@ -244,6 +307,7 @@ export async function resolveRejectedEntry(tap: Tap, decision: 'retry' | 'discar
 /** Loads the stored data and starts background sync. Throws if storage is unavailable. */
 export async function startSync(): Promise<void> {
   await reload();
+  await eraseEndedRounds();
   addEventListener('online', refresh);
   document.addEventListener('visibilitychange', () => void sync());
   setInterval(() => void ((pendingEntries.value.length > 0 || !document.hidden) && sync()), SYNC_INTERVAL_MS);

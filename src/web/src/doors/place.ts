@@ -6,7 +6,8 @@ interface Place {
   readonly list?: string;
   /** Identifies a stairwell by its first voter. */
   readonly stair?: number | string;
-  readonly scans?: true;
+  /** A screen on top of the one that the other fields name. */
+  readonly step?: 'scan' | 'call' | undefined;
   /** The voter's number in a poll, or their key in a consultation. */
   readonly door?: number | string;
 }
@@ -18,7 +19,7 @@ addEventListener('popstate', () => (place.value = current()));
 export function goTo(target: Place): void {
   // The home screen is also the fallback for screens that no longer exist, so navigating from it discards the old
   // state.
-  history.pushState(target.poll || target.list ? target : { ...place.value, ...target }, '');
+  history.pushState(target.poll || target.list ? target : { ...place.value, step: undefined, ...target }, '');
   place.value = current();
   scrollTo(0, 0);
 }

@@ -1,41 +1,74 @@
-/** Arranges a poll's doors by stairwell, and says which of them need a visit. */
-import type { Bilingual } from '../i18n/text.ts';
-import { findDue, getDoorStatus, groupByStair, needsFollowUp, type Door } from './doors.ts';
+/** Turns a poll's homes into the cells and the count of a stairwell. */
+import { room } from '../base/figures.ts';
+import { bilingual, type Bilingual } from '../i18n/text.ts';
+import { isDone, type Home } from './homes.ts';
+import { isSameStair, type Cell, type Flat } from './stairs.ts';
 import type { Round } from './storage.ts';
-import { RETURNED, STATUSES, TO_REMIND, toDeliver, TONES, toRemind } from './words.ts';
+import { DUE_ITEMS, OUTCOMES, STATES, TEXTS, toDeliver, toFind, VISIT_WORDS, withFlat } from './words.ts';
 
-/** Returns a stairwell's doors, followed by the flats there whose ballot is delivered elsewhere. */
-export function findStair({ doors, sharedFlats = [] }: Round, firstVoter: unknown): [Door, ...Door[]] | undefined {
-  const stair = groupByStair(doors).find(([first]) => first.number === firstVoter);
-  if (!stair) return undefined;
+type Stair = readonly [Home, ...Home[]];
 
-  const [{ building, stair: name }] = stair;
-  const further = sharedFlats
-    .filter(({ is_main: isMain, address }) => !isMain && address.building === building && address.stair === name)
-    .flatMap(({ number, address }) =>
-      doors.filter((door) => door.number === number).map((door) => ({ ...door, ...address })),
-    );
-  return [...stair, ...further];
+const DELIVERIES: readonly Home['action'][] = ['deliver_slip', 'hand_over_paper'];
+/** The other actions are done in the staff console. */
+const OWN_ACTIONS: readonly Home['action'][] = [...DELIVERIES, 'visit', 'remind', 'call'];
+
+/** Returns the few words that say most about a home. */
+export function labelHome(home: Home): Bilingual {
+  const { state, action, visits } = home;
+  if (visits.some(({ conflicts }) => conflicts)) return TEXTS.conflictTag;
+  if (isDone(home)) return STATES[state];
+  if (home.wish) return OUTCOMES[home.wish];
+
+  const dueItem = action && DUE_ITEMS[action];
+  if (dueItem && state !== 'waiting') return dueItem;
+  if (!['waiting', 'delivered', 'registered'].includes(state)) return STATES[state];
+  if (home.is_owner_unknown && !dueItem) return TEXTS.ownerUnknownTag;
+
+  const last = visits[visits.length - 1];
+  return (
+    (last && VISIT_WORDS[last.outcome]) ?? dueItem ?? (home.marks.includes('away') ? OUTCOMES.away : STATES[state])
+  );
 }
 
-export function describeDoor({ returned = [] }: Round, door: Door): { key: number; word: Bilingual; tone: string } {
-  const status = getDoorStatus(door);
-  const key = door.number;
-  if (returned.includes(key) && !needsFollowUp(door)) return { key, word: RETURNED, tone: 'good' };
-  if (returned.length > 0 && (status === 'delivered' || status === 'sent')) return { key, word: TO_REMIND, tone: '' };
-  return { key, word: STATUSES[status], tone: TONES[status] };
+/** Finds the homes to go to. Before voting opens, the deliveries come first, so that the count falls with each one. */
+export function findTodo({ isOpen }: Round, stair: Stair): { homes: Home[]; text: Bilingual } {
+  const deliveries = isOpen ? [] : stair.filter(({ action }) => DELIVERIES.includes(action));
+  if (deliveries.length > 0) return { homes: deliveries, text: toDeliver(deliveries.length) };
+
+  const homes = stair.filter(({ action }) => OWN_ACTIONS.includes(action));
+  return { homes, text: toFind(homes.length) };
 }
 
-/** Counts the doors that need a delivery or, once some ballots have come back, a reminder. */
-export function summarizeStair(
-  returned: ReadonlySet<number>,
-  doors: readonly Door[],
-): { text: Bilingual; isDone: boolean } {
-  const remaining = doors.filter(({ number }) => !returned.has(number));
-  const waiting = doors.filter(
-    (door) => (door.state === 'waiting' && remaining.includes(door)) || findDue(door) !== '',
-  ).length;
+/** Returns a cell for each flat. An owner's further flats point to her main one, and are never counted. */
+export function listCells(round: Round, stair: Stair): Cell[] {
+  const todo = findTodo(round, stair).homes;
+  const restingTone = (home?: Home): Cell['tone'] => (home && isDone(home) ? 'done' : 'wait');
+  const mainCells = stair.map(
+    (home): Cell => ({
+      room: home.room,
+      voter: home.number,
+      word: labelHome(home),
+      tone: todo.includes(home) ? 'todo' : restingTone(home),
+    }),
+  );
 
-  if (waiting === 0 && returned.size > 0) return { text: toRemind(remaining.length), isDone: remaining.length === 0 };
-  return { text: toDeliver(waiting), isDone: waiting === 0 };
+  const furtherFlats = (round.sharedFlats ?? []).filter((flat) => !flat.is_main && isSameStair(flat.address, stair[0]));
+  const furtherCells = furtherFlats.map(({ number, address, others: [main = address] }): Cell => {
+    const home = round.doors.find((candidate) => candidate.number === number);
+    const mainName = isSameStair(main, address) ? bilingual(main.room, main.room) : room(main);
+    return {
+      room: address.room,
+      voter: home?.number,
+      word: withFlat(mainName, home && isDone(home) ? STATES[home.state] : undefined),
+      tone: restingTone(home),
+    };
+  });
+  return [...mainCells, ...furtherCells];
+}
+
+/** Finds the home that a flat belongs to, whether it is the main one or a further one. */
+export function findHome({ doors, sharedFlats = [] }: Round, flat: Flat): Home | undefined {
+  const isFlat = (other: Flat): boolean => isSameStair(other, flat) && other.room === flat.room;
+  const number = sharedFlats.find(({ address }) => isFlat(address))?.number;
+  return doors.find((home) => home.number === number || isFlat(home));
 }

@@ -4,6 +4,7 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Schema } from '../base/query.ts';
 import type { NamedList } from '../community/lists/list.ts';
+import { upgradeDoor, type Home, type OldDoor } from './homes.ts';
 import type { DoorResponse, Household } from './households.ts';
 
 /** The flats to visit for one poll. */
@@ -15,14 +16,16 @@ export interface Round {
   readonly extent?: readonly Schema<'ExtentPart'>[] | undefined;
   /** Missing from data stored by older versions. */
   readonly isPaperOnly?: boolean;
-  /** Whether this user may have checked some of the owners in advance. */
-  readonly mayBeWitness?: boolean;
+  /** Whether owners can register and be approved. Missing from data stored by older versions. */
+  readonly takesChecks?: boolean;
+  /** Whether voting had begun when the list was loaded. */
+  readonly isOpen?: boolean;
+  /** The end of voting, at which the phone erases this round even if it is offline. */
+  readonly closesAt?: string | undefined;
   readonly photoRule: Schema<'PhotoRule'>;
-  readonly doors: readonly Schema<'Door'>[];
+  readonly doors: readonly Home[];
   /** The flats of owners who have several. */
   readonly sharedFlats?: readonly Schema<'VoterFlat'>[] | undefined;
-  /** The numbers of the voters who need no reminder. Set only while ballot boxes are in use. */
-  readonly returned?: readonly number[] | undefined;
 }
 
 /** The households to visit for one consultation. */
@@ -38,6 +41,8 @@ export interface Snapshot {
   readonly login: string;
   /** Milliseconds by which the service's clock is ahead of the phone's. */
   readonly skew: number;
+  /** The service's time when the flats were loaded. Missing from data stored by older versions. */
+  readonly loadedAt?: number;
   readonly rounds: readonly Round[];
   /** Missing from data stored by older versions. */
   readonly lists?: readonly ListRound[];
@@ -108,16 +113,32 @@ async function withDatabase<T>(work: (database: Database) => Promise<T>): Promis
   return work(database).finally(() => database.close());
 }
 
+/** An older page can store the new server's answers among its own rows, so each row is upgraded separately. */
+function upgradeSnapshot(stored: Snapshot): Snapshot {
+  const upgrade = (doors: readonly (Home | OldDoor)[]): Home[] => doors.map(upgradeDoor);
+  return { ...stored, rounds: stored.rounds.map((round) => ({ ...round, doors: upgrade(round.doors) })) };
+}
+
 export const readAll = (): Promise<[Snapshot | undefined, Tap[]]> =>
   withDatabase((database) => {
     const transaction = database.transaction(['snapshot', 'taps']);
-    return Promise.all([transaction.objectStore('snapshot').get('own'), transaction.objectStore('taps').getAll()]);
+    const snapshot = transaction.objectStore('snapshot').get('own');
+    return Promise.all([
+      snapshot.then((stored) => stored && upgradeSnapshot(stored)),
+      transaction.objectStore('taps').getAll(),
+    ]);
   });
 
 export const readPhoto = ({ key }: Tap): Promise<string | undefined> =>
   withDatabase((database) => database.get('photos', key));
 export const saveSnapshot = (snapshot: Snapshot): Promise<unknown> =>
   withDatabase((database) => database.put('snapshot', snapshot, 'own'));
+export const updateSnapshot = (update: (old: Snapshot) => Snapshot): Promise<unknown> =>
+  withDatabase((database) => {
+    const { store, done } = database.transaction('snapshot', 'readwrite');
+    return Promise.all([store.get('own').then((old) => old && store.put(update(old), 'own')), done]);
+  });
+/** Erases the flats. Entries that have not been uploaded stay. */
 export const forgetSnapshot = (): Promise<void> => withDatabase((database) => database.clear('snapshot'));
 export const setEntryError = (tap: Tap, refusal: string): Promise<unknown> =>
   withDatabase((database) => database.put('taps', { ...tap, refusal }));

@@ -1,7 +1,8 @@
 import { withTitles } from '../base/titles.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
-import type { Outcome, Status } from './doors.ts';
+import type { Home, Outcome } from './homes.ts';
 import type { Household } from './households.ts';
+import type { Cell } from './stairs.ts';
 
 export const TEXTS = {
   heading: bilingual('我的楼栋', 'My stairwells'),
@@ -14,11 +15,23 @@ export const TEXTS = {
   back: bilingual('返回', 'Back'),
   scope: bilingual('表决范围：', 'Who can vote: '),
   promised: bilingual('业主在等的', 'Owners waiting'),
-  care: bilingual('要再去的', 'To follow up'),
   sent: bilingual('都已上传', 'All sent'),
   noSignal: bilingual('现在连不上，可以照常记。', 'No connection; carry on as usual.'),
+  oldList: bilingual('下面的名单可能不是最新的。', 'This list may be out of date.'),
+  needsSignal: bilingual(
+    '这一步要有信号。请走到有信号的地方再试。',
+    'This step needs a signal. Move to where you have one, and try again.',
+  ),
+  tryAgain: bilingual('再试一次', 'Try again'),
   refresh: bilingual('上传并刷新', 'Send and refresh'),
   signIn: bilingual('要上传，请再登录一次', 'Sign in again to send'),
+  signInAgain: bilingual('请再登录一次', 'Please sign in again'),
+  postpone: bilingual('现在没有信号，先用旧名单', 'No signal: use the old list for now'),
+  unsentStay: bilingual(
+    '还有记录没有上传。退出以后，它们留在这部手机里，要您再登录才会上传。',
+    'Some notes have not been uploaded. If you sign out, they stay on this phone until you sign in here again.',
+  ),
+  signOutAnyway: bilingual('还是退出', 'Sign out anyway'),
   signOut: bilingual('退出登录', 'Sign out'),
   others: bilingual(
     '这部手机里还有别人没上传的记录，请他在这里登录一次。',
@@ -52,10 +65,16 @@ export const TEXTS = {
   undo: bilingual('撤销', 'Undo'),
 
   scan: bilingual('扫存根', 'Scan a stub'),
+  scanEither: bilingual('扫存根或业主的码', 'Scan a stub or an owner’s code'),
+  scanOwner: bilingual('扫业主手机上的码', 'Scan the owner’s phone'),
+  aimEither: bilingual(
+    '对准存根上的小码，或业主手机上的码。',
+    'Aim at the small code on the stub, or at the owner’s phone.',
+  ),
   aim: bilingual('对准存根上的小码。', 'Aim at the small code on the stub.'),
   secret: bilingual(
-    '这不是存根上的码。大码是业主投票用的，请不要扫。',
-    'This is not a stub. The large code is for the owner to vote with; do not scan it.',
+    '不是这个码。通知单上的大码是业主投票用的，请不要扫。',
+    'This is the wrong code. The large code on the slip is for the owner to vote with; do not scan it.',
   ),
   unknown: bilingual(
     '没找到这张通知单：不是您楼栋的、已经作废，或者是补发的。补发的请返回，点房号。',
@@ -67,7 +86,18 @@ export const TEXTS = {
   ),
 
   quick: bilingual('交给本人，已签存根', 'To the owner, stub signed'),
-  other: bilingual('代收、信箱、手机签字', 'Other delivery options'),
+  other: bilingual('代收、信箱等', 'Other delivery'),
+  registrationCode: bilingual('这一户的登记二维码', 'Registration code for this flat'),
+  scanToRegister: bilingual('请业主用微信扫', 'Ask the owner to scan this'),
+  thenScan: bilingual(
+    '房号已经填好。选了当面核对的，您再扫业主手机的码。',
+    'The flat is filled in. If they choose a check in person, scan their phone.',
+  ),
+  colleagueChecks: bilingual(
+    '房号已经填好。您送通知单的，要由同事核对。',
+    'The flat is filled in. If you deliver the slip, a colleague must do the check.',
+  ),
+  ownerUnknownTag: bilingual('业主不详', 'Owner unknown'),
   ownerUnknown: bilingual(
     '这套房的业主不详或已故，租户不能投票。请转告业主或继承人：凭产权证明办理业主登记，通过以后才能投。',
     'The owner of this flat is unknown or has died, and tenants cannot vote. The owner or an heir must register with a title document.',
@@ -78,19 +108,15 @@ export const TEXTS = {
       `This flat has no slip. Ask the ${chair.en} for a new one.`,
     ),
   ),
-  paperOnly: bilingual(
-    '这次只用纸质选票。送到了的，请计票人在截止以前到“印发纸质选票”登记；没送到的，记在这里。',
-    'This poll is on paper only. A teller must record each hand-over in the staff console before voting ends. Note failed visits here.',
+  handOverPaper: bilingual(
+    '纸质选票印好了，请找计票人领。送到以后，请计票人在截止以前登记。',
+    'The paper ballot is printed. Collect it from a teller, who must record the hand-over before voting ends.',
   ),
   witnessWarning: bilingual(
     '您核验过这一户的业主吗？核验过的，请让同事来送、来登记，不然业主要另找人再核验。',
     'If you checked this owner’s ID, let a colleague deliver the slip and record it. Otherwise the owner will need a new ID check.',
   ),
   slipLost: bilingual('通知单丢了', 'Slip is lost'),
-  slipLostNeedsSignal: bilingual(
-    '这一条要有信号才能报。没有信号，请先点“要人帮忙”。',
-    'This needs a signal. If you have none, tap “Wants help” for now.',
-  ),
   askedSlip: withTitles(({ chair }) =>
     bilingual(
       `业主要补通知单。请找${chair.zh}补发、打印，再送上门。`,
@@ -119,13 +145,13 @@ export const TEXTS = {
       `The owner is reportedly away, and the ${chair.en} will call them. Deliver the slip as usual.`,
     ),
   ),
+  conflictTag: bilingual('记录对不上', 'Entries conflict'),
   conflict: withTitles(({ chair }) =>
     bilingual(
       `两条记录对不上。请问清楚，由记错的人或${chair.zh}撤销一条。`,
       `Two entries conflict. Find out which is wrong, and ask its author or the ${chair.en} to undo it.`,
     ),
   ),
-  history: bilingual('上门记录', 'Visits'),
   deliverer: bilingual('送达人', 'Delivered by'),
   whom: bilingual('交给了谁', 'Recipient'),
   relation: bilingual('是业主的', 'Relationship to the owner'),
@@ -149,18 +175,46 @@ export const TEXTS = {
     'This browser cannot process photos, so a retake will not help. Upload your records, then use a different browser.',
   ),
   save: bilingual('记下', 'Save'),
-  day: bilingual('哪一天', 'Which day'),
-  hour: bilingual('什么时候', 'When'),
-  today: bilingual('今天', 'Today'),
   line: bilingual('签了字的回答', 'Signed response'),
+
+  sameName: bilingual(
+    '证件上是这个姓名（单位看执照和授权书）',
+    'The ID has this name (for a company, see its licence and authorisation)',
+  ),
+  ownPhone: bilingual('码在本人的手机上，不是截图', 'The code is on their own phone, not a screenshot'),
+  ownerAnswered: bilingual('接电话的是这位业主，是自己登记的', 'This owner answered, and made the registration'),
+  readOnCall: bilingual('数字是在这通电话里念的', 'They read out the digits during this call'),
+  needsTwo: bilingual(
+    '这位业主拿不到通知单，要两位工作人员各核对一次。',
+    'This owner cannot get the slip, so two staff members must each check them.',
+  ),
+  finish: bilingual('完成', 'Done'),
+
+  call: bilingual('给业主打电话', 'Call the owner'),
+  ownRegistration: bilingual('是业主自己登记的吗？', 'Did the owner register?'),
+  callToCheck: bilingual('打名册上的电话，或用视频问本人。', 'Call the number on the roll, or ask them by video.'),
+  callToRetake: bilingual(
+    '登记的照片退回了。请业主打开登记的页面，看原因，再重拍。',
+    'The photo was rejected. Ask the owner to open their registration, read why, and retake it.',
+  ),
+  callToInvite: bilingual(
+    '业主在外地。请告诉业主这次表决的事。',
+    'The owner lives elsewhere. Tell them about this poll.',
+  ),
+  showNumber: bilingual('打名册上的电话', 'Call the number on the roll'),
+  noNumber: bilingual('名册上没有能打的电话。', 'The roll has no number that you can call.'),
+  readDigits: bilingual('请业主念出登记页面上的 12 位数字', 'Ask for the 12 digits on their registration page'),
+  notReached: bilingual('没联系上', 'Could not reach them'),
 } satisfies Record<string, Bilingual>;
 
 export const OUTCOMES: Readonly<Record<Outcome, Bilingual>> = {
   in_person: bilingual('交给本人', 'To the owner'),
   household: bilingual('家人代收', 'To the household'),
   letterbox: bilingual('放进信箱', 'Into the letterbox'),
-  nobody_home: bilingual('没人在家', 'Nobody home'),
+  nobody_home: bilingual('家里没人', 'Nobody home'),
   refused: bilingual('拒收', 'Refused'),
+  away: bilingual('人在外地', 'Lives elsewhere'),
+  declined: bilingual('不想参加', 'Not interested'),
   come_back: bilingual('改天再来', 'Come back'),
   wants_paper: bilingual('要纸质选票', 'Wants paper'),
   wants_help: bilingual('要人帮忙', 'Wants help'),
@@ -168,33 +222,33 @@ export const OUTCOMES: Readonly<Record<Outcome, Bilingual>> = {
   wish_met: bilingual('要求已办好', 'Request completed'),
 };
 
-export const STATUSES: Readonly<Record<Status, Bilingual>> = {
-  ...OUTCOMES,
-  conflict: bilingual('待核对', 'Conflict'),
-  slip_lost: TEXTS.slipLost,
-  slip_awaited: bilingual('在等通知单', 'Waiting for slip'),
-  away: bilingual('人在外地', 'Away'),
-  delivered: bilingual('✓ 已送', '✓ Delivered'),
-  sent: bilingual('已发短信', 'Sent by SMS'),
-  no_slip: bilingual('没有通知单', 'No slip'),
-  waiting: bilingual('待送', 'To deliver'),
+export const STATES: Readonly<Record<Home['state'], Bilingual>> = {
+  took_part: bilingual('已参加', 'Has taken part'),
+  seen_at_box: bilingual('已投箱', 'Seen at a box'),
+  wants_paper: OUTCOMES.wants_paper,
+  has_paper: bilingual('已领纸质选票', 'Has a paper ballot'),
+  in_review: bilingual('等核对', 'Waiting for review'),
+  registered: bilingual('已登记', 'Registered'),
+  needs_call: bilingual('等电话核对', 'Waiting for a call'),
+  photo_rejected: bilingual('照片退回', 'Photo rejected'),
+  delivered: bilingual('已送通知单', 'Slip delivered'),
+  waiting: bilingual('还没送到', 'Not delivered'),
 };
 
-/** The colour of each status label. */
-export const TONES: Readonly<Record<Status, '' | 'good' | 'warn' | 'bad'>> = {
-  waiting: '',
-  delivered: 'good',
-  sent: 'good',
-  nobody_home: 'warn',
-  come_back: 'warn',
-  slip_lost: 'warn',
-  slip_awaited: 'warn',
-  away: '',
-  wants_paper: 'warn',
-  wants_help: 'warn',
-  refused: 'bad',
-  conflict: 'bad',
-  no_slip: 'bad',
+/** What a cell says if something has to be brought to the home. */
+export const DUE_ITEMS: Readonly<Partial<Record<NonNullable<Home['action']>, Bilingual>>> = {
+  deliver_slip: bilingual('要送通知单', 'Deliver the slip'),
+  replace_slip: bilingual('要补通知单', 'Needs a new slip'),
+  hand_over_paper: bilingual('要送选票', 'Deliver the ballot'),
+};
+
+/** What a cell says after a visit that got no further. */
+export const VISIT_WORDS: Readonly<Partial<Record<Outcome, Bilingual>>> = {
+  nobody_home: bilingual('没人，再去', 'Nobody home'),
+  refused: OUTCOMES.refused,
+  away: OUTCOMES.away,
+  declined: OUTCOMES.declined,
+  come_back: OUTCOMES.come_back,
 };
 
 export const SIGNATURES = {
@@ -208,22 +262,29 @@ export const RELATIONS = [
   bilingual('父母', 'parent'),
   bilingual('其他同住人', 'housemate'),
 ];
-/** The label for each appointment hour. */
-export const HOURS = {
-  10: bilingual('上午', 'Morning'),
-  15: bilingual('下午', 'Afternoon'),
-  19: bilingual('晚上', 'Evening'),
-};
 
 export const promisedBy = ({ zh, en }: Bilingual): Bilingual => bilingual(`${zh} 前送到`, `due by ${en}`);
 export const unsent = (taps: number): Bilingual =>
   bilingual(`${taps} 条存在手机里，待上传`, `${taps} waiting to upload`);
-export const toDeliver = (doors: number): Bilingual =>
-  doors === 0 ? bilingual('✓ 没有待送的', '✓ none left') : bilingual(`还有 ${doors} 户`, `${doors} to deliver`);
-export const toRemind = (doors: number): Bilingual =>
-  doors === 0 ? bilingual('✓ 都交了', '✓ all returned') : bilingual(`要提醒 ${doors} 户`, `${doors} to remind`);
-export const RETURNED = bilingual('✓ 已交票', '✓ Returned');
-export const TO_REMIND = bilingual('要提醒', 'To remind');
+export const listFrom = ({ zh, en }: Bilingual): Bilingual =>
+  bilingual(`下面是 ${zh} 的名单。`, `This list is from ${en}.`);
+export const toDeliver = (homes: number): Bilingual => bilingual(`还有 ${homes} 户要送`, `${homes} to deliver`);
+export const toFind = (homes: number): Bilingual =>
+  homes === 0
+    ? bilingual('现在没有要找的', 'None to reach now')
+    : bilingual(`还有 ${homes} 户要找`, `${homes} to reach`);
+export const withFlat = (main: Bilingual, state?: Bilingual): Bilingual =>
+  state
+    ? bilingual(`随 ${main.zh}，${state.zh}`, `With ${main.en}: ${state.en}`)
+    : bilingual(`随 ${main.zh}`, `With ${main.en}`);
+export const nameScanner = ({ takesChecks }: { readonly takesChecks?: boolean }): Bilingual =>
+  takesChecks ? TEXTS.scanEither : TEXTS.scan;
+export const registeredOn = ({ zh, en }: Bilingual): Bilingual => bilingual(`${zh}登记`, `registered on ${en}`);
+export const digitsOf = ({ zh, en }: Bilingual): Bilingual =>
+  bilingual(
+    `这串数字不是这一户的，是${zh}的。请业主再念一遍。`,
+    `These digits belong to ${en}, not to this home. Ask for them again.`,
+  );
 export const alsoOwns = (flats: readonly Bilingual[]): Bilingual =>
   bilingual(`另有 ${flats.map(({ zh }) => zh).join('、')}`, `also ${flats.map(({ en }) => en).join('; ')}`);
 export const toAsk = (doors: number): Bilingual =>
@@ -231,8 +292,9 @@ export const toAsk = (doors: number): Bilingual =>
 
 const ANSWERED = bilingual('✓ 已参加', '✓ Took part');
 const UNANSWERED = bilingual('待问', 'To ask');
-export const describeHousehold = ({ voter, answered }: Household) => ({
-  key: voter,
+export const describeHousehold = ({ voter, room, answered }: Household): Cell => ({
+  voter,
+  room,
   word: answered ? ANSWERED : UNANSWERED,
-  tone: answered ? 'good' : '',
+  tone: answered ? 'done' : 'todo',
 });

@@ -1,9 +1,11 @@
-/** Tests delivering slips to 200 flats with two offline phones, from printing to the delivery register. */
+/** Tests delivering slips to 200 flats with two offline phones, and approving owners at the door or by phone. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
-import type { RowOf, Schema } from '../../src/base/asked.ts';
+import type { Schema } from '../../src/base/asked.ts';
+import { readWhole } from '../../src/desk/whole.ts';
+import { aimCamera } from './camera.ts';
 import { readCodes } from './copier.ts';
 import { inspect, open, sitDown, type Clerk } from './desk.ts';
 import {
@@ -20,10 +22,11 @@ import {
   waitUntilSent,
 } from './doors.ts';
 import { expect, onTestFinished, test } from './fixtures.ts';
-import type { Person } from './program.ts';
+import type { Person, Program } from './program.ts';
+import { RegisteredOwners } from './registered-owner.ts';
 import { inSight } from './sight.ts';
 import { axeViolations, launchWithDisk, shoot, tooSmall } from './site.ts';
-import { idNumber, Stage } from './stage.ts';
+import { idNumber, OWNERS, Stage } from './stage.ts';
 import { Stopwatch } from './stopwatch.ts';
 import { PHOTO, Voting } from './voting.ts';
 
@@ -36,12 +39,47 @@ const press = (page: Page, name: string): Promise<void> =>
 
 async function inspectPhone(page: Page, name: string): Promise<void> {
   await shoot(page, `doors-${name}`);
-  expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(PHONE.viewport.width);
-  // While the page asks for the password, signing in is the main action.
+  expect.soft([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
+  expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(PHONE.viewport.width);
   const main = page.locator('.button.main').first();
-  expect(await inSight(main), name).toBe(await main.count());
+  expect.soft(await inSight(main), name).toBe(await main.count());
 }
+
+type Home = Schema<'VoterHome'>;
+
+async function listHomes(stage: Stage): Promise<Home[]> {
+  return readWhole((cursor) =>
+    stage.chair.ok('GET', `${stage.path}/homes?limit=200${cursor ? `&cursor=${encodeURIComponent(cursor)}` : ''}`),
+  );
+}
+
+async function appointCanvasser(stage: Stage, buildings: readonly string[]): Promise<Person> {
+  const canvasser = await stage.chair.brings(stage.community, 'canvasser');
+  await stage.chair.ok(
+    'PUT',
+    `/api/v1/communities/${stage.community}/staff/${canvasser.id}/roles/canvasser/buildings`,
+    {
+      body: { buildings },
+      headers: { 'If-Match': '"1"' },
+    },
+  );
+  return canvasser;
+}
+
+const readCells = async (page: Page): Promise<string[]> =>
+  (await page.locator('.floor button').allTextContents()).map((text) => text.trim());
+
+/** Returns the text of everything that the page has stored in IndexedDB. */
+const readStored = (page: Page): Promise<string> =>
+  page.evaluate(async () => {
+    const request = indexedDB.open('yepiao.doors', 1);
+    await new Promise((resolve) => (request.onsuccess = resolve));
+    const transaction = request.result.transaction(['snapshot', 'taps']);
+    const reads = ['snapshot', 'taps'].map((name) => transaction.objectStore(name).getAll());
+    await new Promise((resolve) => (transaction.oncomplete = resolve));
+    request.result.close();
+    return JSON.stringify(reads.map(({ result }): unknown => result));
+  });
 
 /** Prints the sheet that is shown, and counts its pages. */
 async function print(page: Page, name: string): Promise<number> {
@@ -64,15 +102,7 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
   await voting.prepare();
-  const canvasser = await stage.chair.brings(stage.community, 'canvasser');
-  await stage.chair.ok(
-    'PUT',
-    `/api/v1/communities/${stage.community}/staff/${canvasser.id}/roles/canvasser/buildings`,
-    {
-      body: { buildings: ['3', '5'] },
-      headers: { 'If-Match': '"1"' },
-    },
-  );
+  const canvasser = await appointCanvasser(stage, ['3', '5']);
 
   let phone: Clerk;
   const clerks: Clerk[] = [];
@@ -136,7 +166,7 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     await page.evaluate(() => Reflect.set(window, 'answers', true));
     await tap(page, '再试一次');
     await signIn(page, canvasser);
-    await page.getByRole('button', { name: '5栋1单元 还有 40 户' }).waitFor();
+    await page.getByRole('button', { name: '5栋1单元 还有 40 户要送' }).waitFor();
     await page.close();
   });
 
@@ -215,7 +245,7 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     await slow.send('Emulation.setCPUThrottlingRate', { rate: Number(process.env['YEPIAO_SLOWER'] ?? 1) });
     await watch.measure('40 doors', async () => {
       await enterStair(page, '5栋1单元');
-      for (const room of ROOMS) await visit(page, room, room.endsWith('4') ? '没人在家' : TO_THE_OWNER);
+      for (const room of ROOMS) await visit(page, room, room.endsWith('4') ? '家里没人' : TO_THE_OWNER);
     });
     await slow.send('Emulation.setCPUThrottlingRate', { rate: 1 });
     console.log(watch.toString());
@@ -229,8 +259,8 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
       await page.locator('.floor').first().waitFor();
       // Clicking from inside the page is much faster. The script keeps clicking while a visit is being saved.
       await page.evaluate(async () => {
-        while (!document.querySelector('.floor') || document.querySelector('.door:not(.good)')) {
-          document.querySelector<HTMLElement>('.door:not(.good), .button.main')?.click();
+        while (!document.querySelector('.stair-head')?.textContent.includes('要找')) {
+          document.querySelector<HTMLElement>('.door.todo, main > .button.main')?.click();
           await new Promise((resolve) => setTimeout(resolve, 5));
         }
       });
@@ -245,10 +275,8 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     await dead;
     phone = track(await open(browser, program, '/doors', await launchPhone(true)));
     await waitUntilQueued(phone.page, 200);
-    await phone.page.getByRole('button', { name: '5栋1单元 还有 10 户' }).waitFor();
-    expect(
-      (await stage.chair.ok<Schema<'DoorList'>>('GET', `${stage.path}/doors`)).doors.flatMap(({ visits }) => visits),
-    ).toEqual([]);
+    await phone.page.getByRole('button', { name: '5栋1单元 还有 10 户要送' }).waitFor();
+    expect((await listHomes(stage)).flatMap(({ visits }) => visits)).toEqual([]);
   });
 
   await test.step('each delivery is uploaded once, despite a lost response and a second phone in the same stairwell', async () => {
@@ -271,42 +299,37 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
       };
     });
     await page.context().setOffline(false);
-    await page.getByText('要上传，请再登录一次').tap();
+    await page.getByRole('heading', { name: '请再登录一次' }).waitFor();
     await inspectPhone(page, 'sign-in');
     await signIn(page, canvasser);
     await page.getByText('现在连不上').waitFor();
     await tap(page, '上传并刷新');
     await waitUntilSent(page);
 
-    const { doors } = await stage.chair.ok<Schema<'DoorList'>>('GET', `${stage.path}/doors`);
-    expect(doors.flatMap(({ visits }) => visits)).toHaveLength(203);
-    type Row = RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>;
-    const { items } = await stage.chair.ok<{ items: Row[] }>(
-      'GET',
-      `${stage.path}/slips/deliveries/list?building=5&limit=200`,
+    const homes = await listHomes(stage);
+    expect(homes.flatMap(({ visits }) => visits)).toHaveLength(203);
+    expect(homes.filter(({ building }) => building === '5').map(({ delivery }) => delivery === 'handed_over')).toEqual(
+      STAIRS.flatMap((stair) => ROOMS.map((room) => stair > 1 || room === '104' || !room.endsWith('4'))),
     );
-    expect(items.map(({ deliveries }) => deliveries.length)).toEqual(
-      STAIRS.flatMap((stair) => ROOMS.map((room) => Number(stair > 1 || room === '104' || !room.endsWith('4')))),
-    );
-    await expect.poll(() => page.getByRole('button', { name: /待核对/ }).count()).toBe(1);
     await inspectPhone(page, 'home');
-    await tap(page, /101 待核对/);
+    await enterStair(page, '5栋1单元');
+    await expect.poll(() => page.getByRole('button', { name: /记录对不上/ }).count()).toBe(1);
+    await tap(page, '101 记录对不上');
     await page.getByText('两条记录对不上').waitFor();
     await inspectPhone(page, 'conflict');
+    await tap(page, '返回');
     await tap(page, '返回');
   });
 
   await test.step('the canvasser scans a stub, collects a signature, photographs a letterbox and sees a rejected visit', async () => {
-    const desk = await openAsChair('deliveries');
-    await desk.getByLabel(/送达时拍照/).selectOption('unsigned');
-    await desk.getByText('已保存。').waitFor();
+    await stage.chair.ok('POST', `${stage.path}/doors/photo-rule`, { body: { photo_rule: 'unsigned' } });
     const { page } = phone;
     await tap(page, '上传并刷新');
     await page.getByRole('button', { name: '上传并刷新', disabled: false }).waitFor();
     await page.context().setOffline(true);
     await stage.chair.ok('POST', `${stage.path}/voters/8/slip`, { body: { because: 'damaged' } });
 
-    await tap(page, '扫存根');
+    await tap(page, /^扫存根/);
     await page.getByRole('heading', { name: /3栋2单元102/ }).waitFor();
     await inspectPhone(page, 'door');
     await tap(page, /^代收/);
@@ -333,11 +356,7 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     await page.locator('img').waitFor();
     await tap(page, '记下');
 
-    await openDoor(page, '202');
-    await tap(page, '改天再来');
-    await inspectPhone(page, 'appointment');
-    await tap(page, /周六/);
-
+    await visit(page, '202', '人在外地');
     await visit(page, '402', TO_THE_OWNER);
     await visit(page, '301', '要纸质选票');
     await visit(page, '302', TO_THE_OWNER);
@@ -350,15 +369,15 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     await inspectPhone(page, 'refused');
     await tap(page, '知道了，删掉');
     await waitUntilSent(page);
-    expect((await page.locator('.floor button').allTextContents()).map((text) => text.trim())).toEqual([
-      '101 待送',
-      '102 ✓ 已送',
-      '201 ✓ 已送',
-      '202 改天再来',
+    expect(await readCells(page)).toEqual([
+      '101 要送通知单',
+      '102 已送通知单',
+      '201 已送通知单',
+      '202 人在外地',
       '301 要纸质选票',
-      '302 待送',
-      '401 待送',
-      '402 待送',
+      '302 要送通知单',
+      '401 要送通知单',
+      '402 要送通知单',
     ]);
 
     await tap(page, '返回');
@@ -367,67 +386,9 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     expect(await page.getByText('3栋2单元').count()).toBe(0);
   });
 
-  await test.step('the chair resolves the conflict, prints the list and the register, and drafts the public notice', async () => {
-    const page = await openAsChair('deliveries');
-    await page.getByText('有 9 户没能送到').waitFor();
-    await shoot(page, 'desk-doors');
-    await press(page, '这条记错了');
-    await page.getByText('待核对').waitFor({ state: 'detached' });
-
-    await page.getByLabel('查看和打印哪个单元').selectOption({ label: '3栋2单元' });
-    // A button that was scrolled half under the top bar would count as too small.
-    await page.evaluate(() => scrollTo(0, 0));
-    await inspect(page, 'doors-stair');
-    const [photo] = await Promise.all([page.waitForEvent('download'), press(page, '照片')]);
-    expect(await photo.failure()).toBeNull();
-
-    await press(page, '上门名单');
-    expect(await print(page, 'list')).toBe(1);
-    await press(page, '关闭');
-
-    await press(page, '送达登记表');
-    expect(await print(page, 'register')).toBe(1);
-    // The layout is portrait because some browsers ignore a request for landscape.
-    const [, width = ''] =
-      /MediaBox \[0 0 (\d+)/.exec((await page.pdf({ preferCSSPageSize: true })).toString('latin1')) ?? [];
-    expect(Math.round((Number(width) / 72) * 25.4)).toBe(210);
-    expect(
-      await page
-        .getByRole('row', { name: /家人代收.*钱多多 配偶/ })
-        .locator('path')
-        .getAttribute('d'),
-    ).toMatch(/^M(\d+ \d+)L(?!\1$)\d+ \d+$/);
-    await press(page, '关闭');
-
-    await press(page, '起草送达公告');
-    await page.getByRole('heading', { level: 1, name: '送达公告' }).waitFor();
-    await shoot(page, 'desk-doors-notice');
-  });
-
-  await test.step('an owner asks for a reminder, and the chair reminds a stairwell', async () => {
-    await voting.opens();
-    const link = new URL(voting.slip(1));
-    const owner = track(await open(browser, program, link.pathname + link.hash)).page;
-    await press(owner, '晚点再投，到时提醒我');
-    await owner.getByText('会发短信提醒您').waitFor();
-    const page = await openAsChair('turnout');
-    await page.getByText('1 位业主要了提醒').click();
-    await page
-      .getByRole('row', { name: /3栋2单元/ })
-      .getByRole('button')
-      .click();
-    await press(page, '发送');
-    await page.getByRole('row', { name: /3栋2单元.*08:00/ }).waitFor();
-    await shoot(page, 'desk-reminders');
-    expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
-  });
-
-  await test.step('a lost slip returns to the canvasser’s list with the owner’s preferred time', async () => {
-    const { doors } = await stage.chair
-      .signIn()
-      .then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
-    const door = doors.find(
-      ({ building, state, visits }) => building === '5' && state === 'handed_over' && visits.length === 1,
+  await test.step('a lost slip returns to the canvasser’s list with the promised time', async () => {
+    const door = (await listHomes(stage)).find(
+      ({ building, delivery, visits }) => building === '5' && delivery === 'handed_over' && visits.length === 1,
     );
     const { page } = track(await openCanvasserPhone(browser, program, canvasser));
     await enterStair(page, `5栋${door?.stair}单元`);
@@ -436,25 +397,24 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     await page.getByText('业主要补通知单').waitFor();
     await shoot(page, 'doors-slip-lost');
     await tap(page, '返回');
-    await page.getByRole('button', { name: `${door?.room} 通知单丢了` }).waitFor();
+    await page.getByRole('button', { name: `${door?.room} 要补通知单` }).waitFor();
     await tap(page, '返回');
-    await page.getByRole('button', { name: /通知单丢了.*19:00 前送到/ }).waitFor();
-    expect(await page.locator('.card.list button').first().innerText()).toContain('通知单丢了');
+    await page.getByRole('button', { name: /要补通知单.*前送到/ }).waitFor();
+    expect(await page.locator('.card.list button').first().innerText()).toContain('要补通知单');
     await shoot(page, 'doors-slip-lost-list');
+    expect(clerks.flatMap(({ complaints }) => complaints)).toEqual([]);
   });
 
   await test.step('a phone with data saved before consultations existed still opens and uploads its visit', async () => {
     const { page } = track(await openCanvasserPhone(browser, program, canvasser));
     await page.context().setOffline(true);
 
-    const { doors } = await stage.chair
-      .signIn()
-      .then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
+    const doors = [{ number: 1, building: '3', stair: '2', room: '101', name: '王**', state: 'waiting', visits: [] }];
     const ids = { community: stage.community, poll: stage.poll };
     const visit = {
       id: 'ab'.repeat(16),
-      number: doors[0]?.number,
-      outcome: 'wants_help',
+      number: 1,
+      outcome: 'nobody_home',
       at: new Date(await program.now()).toISOString(),
     };
 
@@ -481,11 +441,185 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
 
     await page.reload();
     await waitUntilQueued(page, 1);
-    await page.getByRole('button', { name: '3栋2单元101 要人帮忙' }).waitFor();
+    await enterStair(page, '3栋2单元');
+    expect(await readCells(page)).toEqual(['101 没人，再去']);
 
     await page.context().setOffline(false);
     await waitUntilSent(page);
-    const now = await stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`);
-    expect(now.doors[0]?.visits.map(({ id }) => id)).toContain(visit.id);
+    expect((await listHomes(stage))[0]?.visits.map(({ id }) => id)).toContain(visit.id);
+  });
+
+  expect(clerks.flatMap(({ outside }) => outside)).toEqual([]);
+});
+
+async function prepareCanvasser(browser: Browser, program: Program) {
+  const owners = await RegisteredOwners.prepare(program);
+  const { stage } = owners;
+  const canvasser = await appointCanvasser(stage, ['3']);
+  await stage.chair.ok('PUT', `${stage.path}/staff/${canvasser.id}/roles/canvasser`);
+  await owners.openVoting();
+
+  const { page, close } = await openCanvasserPhone(browser, program, canvasser);
+  onTestFinished(close);
+  page.setDefaultTimeout(20_000);
+  return { owners, stage, canvasser, page };
+}
+
+async function refreshStair(page: Page): Promise<void> {
+  await tap(page, '上传并刷新');
+  await page.getByRole('button', { name: '上传并刷新', disabled: false }).waitFor();
+  await enterStair(page, '3栋2单元');
+}
+
+test('a canvasser approves owners at the door and by phone', async ({ browser, program, request }) => {
+  const { owners, stage, page } = await prepareCanvasser(browser, program);
+  const requestDigits = async ({ key }: { key: string }): Promise<string> => {
+    const path = `/api/v1/public/communities/${stage.community}/owner/check-requests`;
+    return (await program.ok<{ serial: string }>('POST', path, { body: { key } })).serial;
+  };
+
+  await stage.chair.ok('POST', `${stage.path}/homes/deliveries`, {
+    body: { voters: [1, 2, 3, 4, 6], how: 'letterbox' },
+  });
+  await owners.voting.vote(1, [[1, 0, 0]]);
+  await owners.reject(await owners.register(request, 6, 'photo'));
+  const remote = await owners.register(request, 5, 'no_slip');
+  await refreshStair(page);
+
+  await test.step('the count is that of the marked cells', async () => {
+    await visit(page, '201', '要纸质选票');
+    await visit(page, '202', '不想参加');
+    await visit(page, '102', '家里没人');
+    await waitUntilSent(page);
+    expect(await readCells(page)).toEqual([
+      '101 已参加',
+      '102 没人，再去',
+      '201 要纸质选票',
+      '202 不想参加',
+      '301 等电话核对',
+      '302 照片退回',
+      '401 要送通知单',
+      '402 要送通知单',
+    ]);
+    await expect(page.locator('.door.todo')).toHaveCount(5);
+    await expect(page.locator('.stair-head b')).toHaveText('还有 5 户要找');
+    await inspectPhone(page, 'homes');
+  });
+
+  await test.step('the code on a flat’s screen opens its registration, and the canvasser scans the owner’s phone', async () => {
+    await openDoor(page, '102');
+    await inspectPhone(page, 'flat');
+    const [link = ''] = await readCodes(page.locator('.invite'), 'invite', 'print');
+    const owner = await (await browser.newContext(PHONE)).newPage();
+    onTestFinished(() => owner.context().close());
+    await owner.goto(link);
+    await expect(owner.getByLabel('房号')).toHaveValue('3栋2单元102');
+    await owner.getByLabel(/业主姓名/).fill(OWNERS[1][1]);
+    await owner.locator('.button.main').click();
+    await tap(owner, /当面或视频核对/);
+
+    await aimCamera(page, owner.locator('svg.code'));
+    await tap(page, '扫业主手机上的码');
+    await expect(page.locator('.on-roll strong')).toHaveText(OWNERS[1][1]);
+    await inspectPhone(page, 'approval');
+    await tap(page, '是本人');
+    await tap(page, '完成');
+    await expect(page.locator('.door-owner .tag')).toHaveText('已登记');
+    await tap(page, '返回');
+  });
+
+  await test.step('whoever delivered the slip is refused, even if the delivery was recorded offline', async () => {
+    const digits = await requestDigits(await owners.register(request, 7, 'no_slip'));
+    await page.context().setOffline(true);
+    await visit(page, '401', TO_THE_OWNER);
+    await page.evaluate(() => (navigator.mediaDevices.getUserMedia = () => new Promise(() => undefined)));
+    await tap(page, /^扫存根/);
+    await page.getByLabel(/12 位/).fill(digits);
+    await expect(page.getByRole('alert')).toContainText('要有信号');
+
+    await page.context().setOffline(false);
+    await tap(page, '再试一次');
+    await expect(page.getByRole('alert')).toContainText('通知单');
+    await tap(page, '返回');
+  });
+
+  await test.step('a call approves only the home that was called, and its number is not stored', async () => {
+    await openDoor(page, '301');
+    await tap(page, '给业主打电话');
+    await inspectPhone(page, 'call');
+    await tap(page, '打名册上的电话');
+    const number = OWNERS[4][2];
+    await expect(page.getByRole('link', { name: number })).toHaveAttribute('href', new RegExp(`^tel:.*${number}$`));
+
+    await page.getByLabel(/12 位/).fill(await requestDigits(await owners.register(request, 4, 'no_slip')));
+    await expect(page.getByRole('alert')).toContainText('是3栋2单元202的');
+    await page.getByLabel(/12 位/).fill(await requestDigits(remote));
+    await page.getByLabel('电话', { exact: true }).check();
+    await page.getByText('要两位工作人员各核对一次').waitFor();
+    await inspectPhone(page, 'call-approval');
+
+    const sent = page.waitForRequest('**/check-requests/confirm');
+    await tap(page, '是本人');
+    expect((await sent).postDataJSON()).toMatchObject({ method: 'call' });
+    await tap(page, '完成');
+    expect(await readStored(page)).not.toMatch(new RegExp(`${number}|${OWNERS[4][1]}`));
+  });
+});
+
+test('the list leaves the phone, but unsent visits stay', async ({ browser, program }) => {
+  const { stage, canvasser, page } = await prepareCanvasser(browser, program);
+  const holdsList = async (): Promise<boolean> => (await readStored(page)).includes('"room"');
+
+  await test.step('an expired session asks for the password in place of the list', async () => {
+    await program.wait(13 * 3600);
+    await page.reload();
+    await page.getByRole('heading', { name: '请再登录一次' }).waitFor();
+    await expect(page.getByText('都已上传')).toBeHidden();
+    await expect(page.getByText('3栋2单元')).toBeHidden();
+    await signIn(page, canvasser);
+    await waitUntilSent(page);
+  });
+
+  await test.step('signing out in the console erases the list', async () => {
+    await page.goto(`${program.url}/desk`);
+    await page.locator('.person-menu').click();
+    await tap(page, '退出');
+    await page.getByLabel('登录名').waitFor();
+    expect(await holdsList()).toBe(false);
+    await page.goto(`${program.url}/doors`);
+    await signIn(page, canvasser);
+  });
+
+  await test.step('signing out warns of unsent visits', async () => {
+    await page.context().route('**/visits', (route) => route.abort());
+    await enterStair(page, '3栋2单元');
+    await visit(page, '101', TO_THE_OWNER);
+    await tap(page, '返回');
+    await tap(page, /退出登录/);
+    await expect(page.getByRole('alert')).toContainText('还有记录没有上传');
+    expect(await holdsList()).toBe(true);
+
+    await tap(page, '还是退出');
+    await page.getByLabel('登录名').waitFor();
+    expect(await holdsList()).toBe(false);
+    await page.context().unrouteAll();
+    await signIn(page, canvasser);
+    await expect.poll(() => page.getByRole('button', { name: '3栋2单元 还有 8 户要找' }).count()).toBe(1);
+    await waitUntilSent(page);
+  });
+
+  await test.step('an offline phone erases the list when voting ends', async () => {
+    await page.context().setOffline(true);
+    await enterStair(page, '3栋2单元');
+    await visit(page, '102', TO_THE_OWNER);
+    await page.clock.setSystemTime(Date.now() + 60 * 86_400_000);
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+    await expect.poll(holdsList).toBe(false);
+    await waitUntilQueued(page, 1);
+
+    await page.context().setOffline(false);
+    await waitUntilSent(page);
+    await stage.chair.signIn();
+    expect((await listHomes(stage)).slice(0, 3).map(({ visits }) => visits.length)).toEqual([1, 1, 0]);
   });
 });

@@ -58,7 +58,7 @@ export async function spendEveningOffline(
   await page.context().setOffline(true);
   await enterStair(page, stair);
   for (const room of rooms.delivered) await visit(page, room, TO_THE_OWNER);
-  for (const room of rooms.nobodyHome) await visit(page, room, '没人在家');
+  for (const room of rooms.nobodyHome) await visit(page, room, '家里没人');
   await waitUntilQueued(page, rooms.delivered.length + rooms.nobodyHome.length);
   await page.context().setOffline(false);
   await waitUntilSent(page);

@@ -4,7 +4,7 @@ import type { Browser, Page } from '@playwright/test';
 import type * as BallotModule from '../../src/ballot-module/public.d.ts';
 import type { Schema } from '../../src/base/asked.ts';
 import type { PetitionDetails } from '../../src/base/petition.ts';
-import { waitUntilSent } from './doors.ts';
+import { enterStair, tap, waitUntilSent } from './doors.ts';
 import { expect, test } from './fixtures.ts';
 import { enter, writeCover } from './paper-count.ts';
 import type { Program } from './program.ts';
@@ -41,14 +41,18 @@ for (const { commit, hasCountDraft } of RELEASES) {
       const { program, poll, read } = await release.start('open');
       const page = await restorePhone(browser, program, 'visits');
       await page.goto(`${program.url}/doors`);
-      await page.getByText('要上传，请再登录一次').click();
+      await tap(page, /先用旧名单/);
+      await enterStair(page, '1栋1单元');
+      await page.getByRole('button', { name: '602 已送通知单' }).waitFor();
+      await tap(page, '返回');
+      await tap(page, '要上传，请再登录一次');
       await signInAsChair(page);
       await waitUntilSent(page);
 
-      const { doors } = await read<{ doors: Schema<'Door'>[] }>(`polls/${poll}/doors`);
-      expect(doors.filter(({ building, room }) => building === '1' && room.startsWith('6'))).toMatchObject([
-        { state: 'handed_over', visits: [{ outcome: 'in_person' }] },
-        { state: 'handed_over', visits: [{ outcome: 'letterbox', has_photo: true }] },
+      const { items } = await read<{ items: Schema<'VoterHome'>[] }>(`polls/${poll}/homes?limit=200`);
+      expect(items.filter(({ building, room }) => building === '1' && room.startsWith('6'))).toMatchObject([
+        { delivery: 'handed_over', visits: [{ outcome: 'in_person' }] },
+        { delivery: 'handed_over', visits: [{ outcome: 'letterbox', has_photo: true }] },
       ]);
     });
 
@@ -56,7 +60,7 @@ for (const { commit, hasCountDraft } of RELEASES) {
       const { program, read } = await release.start('estate');
       const page = await restorePhone(browser, program, 'response');
       await page.goto(`${program.url}/doors`);
-      await page.getByText('要上传，请再登录一次').click();
+      await page.getByRole('heading', { name: '请再登录一次' }).waitFor();
       await signInAsChair(page);
       await waitUntilSent(page);
 

@@ -1,0 +1,34 @@
+/** Looks up whose twelve digits these are. Neither they nor the owner's full name are stored. */
+import { shallowRef, type ShallowRef } from 'vue';
+import { Refused } from '../base/api.ts';
+import { useForm, type Form } from '../base/form.ts';
+import type { Schema } from '../base/query.ts';
+import { api, read } from '../desk/client.ts';
+import { t } from '../i18n/index.ts';
+import { catchUp, withTimeout } from './phone.ts';
+import { TEXTS } from './words.ts';
+
+export type Applicant = Schema<'OwnerToCheck'> & { readonly serial: string };
+
+interface Lookup extends Pick<Form, 'sending' | 'problem'> {
+  readonly applicant: ShallowRef<Applicant | undefined>;
+  readonly lookUp: (serial: string) => Promise<void>;
+}
+
+export function useApplicant(community: string): Lookup {
+  const applicant = shallowRef<Applicant>();
+  const { sending, problem, send } = useForm();
+
+  const lookUp = (serial: string): Promise<void> =>
+    send(async () => {
+      // The server can refuse whoever delivered the slip only once it knows about the delivery.
+      if (!(await catchUp())) throw new Refused('offline', t(TEXTS.needsSignal));
+
+      const request = { params: { path: { community } }, body: { serial }, ...withTimeout() };
+      applicant.value = {
+        ...(await read(api.POST('/api/v1/communities/{community}/check-requests/look', request))),
+        serial,
+      };
+    });
+  return { applicant, sending, problem, lookUp };
+}
