@@ -34,10 +34,14 @@ test('a scan is recorded after a click elsewhere', async ({ browser, program }) 
   const { scanner, screen, take } = await prepareBoxes(program, { 北门: 9 });
   const { page } = await sitDown(browser, program, scanner, screen);
 
+  // Before Chrome 135, an open drop-down list keeps the reader's keys from the page.
+  await expect(page.getByRole('listbox')).toHaveCount(2);
+  await expect(page.getByRole('main').getByRole('combobox')).toHaveCount(0);
+
   const camera = page.getByRole('button', { name: '用摄像头连续扫' });
   for (const move of [
     () => page.getByLabel(/^扫信封/).click(),
-    () => page.getByLabel('下一个信封').click(),
+    () => page.getByRole('listbox', { name: '下一个信封' }).getByRole('option').first().click(),
     () => page.locator('.verdict').click(),
     () => camera.focus(),
     () => page.getByLabel('下一个信封').focus(),

@@ -28,6 +28,9 @@ const { path, boxes } = defineProps<{
 }>();
 const emit = defineEmits<{ recorded: [] }>();
 
+/** The lists are always open, because a system's drop-down list swallows a scan. */
+const LIST_ROWS = Object.keys(ENVELOPES).length;
+
 const id = useId();
 const input = useTemplateRef<Pick<HTMLElement, 'focus'>>('input');
 const typedSerial = ref('');
@@ -135,7 +138,7 @@ function finishReport(verdict: Verdict): void {
         <div class="side-by-side scan-choices" @pointerdown="moveOn">
           <div v-if="boxes.length > 0" class="field">
             <label :for="`${id}-box`">{{ t(SEALS.from) }}</label>
-            <select :id="`${id}-box`" v-model="box" lang="zh-CN">
+            <select :id="`${id}-box`" v-model="box" :size="Math.max(2, Math.min(boxes.length, LIST_ROWS))" lang="zh-CN">
               <option v-for="option in boxes" :key="option.box" :value="option.box">
                 {{ option.box }}{{ option.seal?.late ? t(SEALS.lateMark) : '' }}
               </option>
@@ -143,7 +146,7 @@ function finishReport(verdict: Verdict): void {
           </div>
           <div class="field">
             <label :for="`${id}-envelope`">{{ t(TEXTS.envelope) }}</label>
-            <select :id="`${id}-envelope`" v-model="envelope">
+            <select :id="`${id}-envelope`" v-model="envelope" :size="LIST_ROWS">
               <option v-for="(name, value) in ENVELOPES" :key="value" :value="value">{{ t(name) }}</option>
             </select>
           </div>
