@@ -46,8 +46,11 @@ async function readQrCode(code: Locator): Promise<string> {
   return text;
 }
 
-export async function readInvitation(chair: Page, name: string): Promise<string> {
-  const card = chair.locator('.team-member', { hasText: name });
+export function readInvitation(chair: Page, name: string): Promise<string> {
+  return readLink(chair.locator('.team-member', { hasText: name }));
+}
+
+export async function readLink(card: Locator): Promise<string> {
   const invitation = card.locator('svg.code, a[href*="/invite"]');
   return (await invitation.getAttribute('href')) ?? readQrCode(invitation);
 }

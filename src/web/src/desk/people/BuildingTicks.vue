@@ -7,17 +7,11 @@ import { nameBuilding } from '../words.ts';
 import { formatBuildingList, canvassersOf, isSame, unassigned, type Colleague } from './staff.ts';
 import { TEXTS } from './words.ts';
 
-const {
-  label,
-  buildings,
-  others,
-  hint = '',
-} = defineProps<{
+const { label, buildings, others } = defineProps<{
   label: string;
   buildings: readonly Schema<'Building'>[];
   /** The other staff, whose names appear next to the buildings assigned to them. */
   others: readonly Colleague[];
-  hint?: string;
 }>();
 /** The selected buildings, spelled as on the roll. */
 const ticked = defineModel<readonly string[]>({ required: true });
@@ -41,7 +35,6 @@ const listCanvassers = (name: string): string =>
 <template>
   <fieldset class="field">
     <legend>{{ label }}</legend>
-    <p v-if="hint" class="hint">{{ hint }}</p>
     <p v-if="buildings.length === 0" class="panel">{{ t(TEXTS.noRoll) }}</p>
     <div v-else class="buildings">
       <label v-for="building in buildings" :key="building.name" class="tick">

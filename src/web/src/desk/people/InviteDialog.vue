@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Invites one or more people to a role, then shows each person's link with a message to send. */
 import { UserPlus } from 'lucide';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, useId } from 'vue';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
@@ -14,10 +14,10 @@ import LinkCard from '../parts/LinkCard.vue';
 import type { Grant } from '../screen.ts';
 import { usePlace } from '../work.ts';
 import { DESK_TEXTS, ROLES } from '../words.ts';
-import BuildingTicks from './BuildingTicks.vue';
+import CanvasserTable from './CanvasserTable.vue';
 import { invitationWords } from './invitation-words.ts';
-import type { Colleague } from './staff.ts';
-import { JOBS, TEXTS } from './words.ts';
+import { isCounted, type Colleague } from './staff.ts';
+import { describeAppointment, JOBS, TEXTS } from './words.ts';
 
 const { community, communityName, roles, buildings, staff } = defineProps<{
   community: string;
@@ -30,13 +30,17 @@ const { community, communityName, roles, buildings, staff } = defineProps<{
 }>();
 const emit = defineEmits<{ close: []; made: [] }>();
 
+const context = usePlace();
+const formId = useId();
 const role = ref<Grant | ''>(roles.length === 1 ? (roles[0] ?? '') : '');
 /** These roles are hidden by default until the community has a committee. */
 const LATER_ROLES: readonly Grant[] = ['auditor', 'property_company'];
-const showsAllRoles = ref(usePlace().community.value?.has_committee === true);
+const showsAllRoles = ref(context.community.value?.has_committee === true);
 const shownRoles = computed(() => roles.filter((grant) => showsAllRoles.value || !LATER_ROLES.includes(grant)));
 
-const selectedBuildings = ref<readonly string[]>([]);
+const runningPoll = computed(() => (isCounted(context.poll.value?.state) ? undefined : context.poll.value));
+const canvassers = computed(() => staff.filter((person) => person.role === 'canvasser'));
+
 const isPropertyStaff = ref(false);
 const namesText = ref('');
 const names = computed(() =>
@@ -57,10 +61,7 @@ const createPendingLinks = (): Promise<void> =>
   send(async () => {
     for (const name of pendingNames.value) {
       if (!role.value) return;
-      const assignment = role.value === 'canvasser' && {
-        buildings: names.value.length > 1 ? [] : [...selectedBuildings.value],
-      };
-      const body = { role: role.value, property_staff: isPropertyStaff.value, ...(name && { name }), ...assignment };
+      const body = { role: role.value, property_staff: isPropertyStaff.value, ...(name && { name }) };
 
       // Two people can have the same name, so the idempotency key includes the invitation's position.
       const header = key([links.value.length, body]);
@@ -118,13 +119,13 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
         </button>
       </LinkCard>
     </template>
-    <form v-else @submit.prevent="invite">
+    <template v-else>
       <FormProblem :problem="problem" />
       <fieldset class="field">
         <legend>{{ t(TEXTS.role) }}</legend>
         <div>
           <label v-for="grant in shownRoles" :key="grant" class="choice">
-            <input v-model="role" type="radio" name="role" :value="grant" required />
+            <input v-model="role" type="radio" name="role" :form="formId" :value="grant" required />
             <span><strong>{{ t(ROLES[grant]) }}</strong> <small>{{ describeRole(grant) }}</small></span>
           </label>
         </div>
@@ -137,32 +138,37 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
           {{ t(TEXTS.otherRoles) }}
         </button>
       </fieldset>
-      <p v-if="role === 'chair'" class="hint">{{ t(TEXTS.secretary) }}</p>
-      <TextField
-        v-model="namesText"
-        :label="t(TEXTS.names)"
-        :hint="t(TEXTS.namesHint)"
-        :lines="3"
-        :most="2000"
-        optional
-        :wrong="wrong['name']"
-      />
-      <p v-if="role === 'canvasser' && names.length > 1" class="hint">{{ t(TEXTS.whereLater) }}</p>
-      <BuildingTicks
-        v-else-if="role === 'canvasser' && buildings.length > 0"
-        v-model="selectedBuildings"
-        :label="t(TEXTS.where)"
-        :hint="t(TEXTS.whereHint)"
-        :buildings="buildings"
-        :others="staff"
-      />
-      <label v-if="role !== 'property_company'" class="tick">
-        <input v-model="isPropertyStaff" type="checkbox" />{{ t(TEXTS.isProperty) }}
-      </label>
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.make) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
-    </form>
+      <template v-if="role === 'canvasser'">
+        <p v-if="runningPoll">{{ t(describeAppointment(runningPoll.title)) }}</p>
+        <CanvasserTable
+          :community="community"
+          :poll="runningPoll?.poll"
+          :buildings="buildings"
+          :canvassers="canvassers"
+          @changed="$emit('made')"
+        >
+          <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.back) }}</button>
+        </CanvasserTable>
+      </template>
+      <form v-else :id="formId" @submit.prevent="invite">
+        <p v-if="role === 'chair'" class="hint">{{ t(TEXTS.secretary) }}</p>
+        <TextField
+          v-model="namesText"
+          :label="t(TEXTS.names)"
+          :hint="t(TEXTS.namesHint)"
+          :lines="3"
+          :most="2000"
+          optional
+          :wrong="wrong['name']"
+        />
+        <label v-if="role !== 'property_company'" class="tick">
+          <input v-model="isPropertyStaff" type="checkbox" />{{ t(TEXTS.isProperty) }}
+        </label>
+        <div class="actions">
+          <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.make) }}</button>
+          <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
+        </div>
+      </form>
+    </template>
   </DialogFrame>
 </template>

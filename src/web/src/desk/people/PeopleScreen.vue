@@ -26,10 +26,12 @@ import {
   becomeChair,
   formatBuildingList,
   grantable,
+  readBuildings,
   readCompany,
   readInvitations,
   readStaff,
   unassigned,
+  withdrawInvitation,
   type Colleague,
   type Invitation,
 } from './staff.ts';
@@ -54,16 +56,14 @@ const staffQuery = useQuery(async () => {
     readCompany(community),
     invitableRoles.value.length > 0 ? readInvitations(community) : [],
     // Operators and auditors cannot view the roll's buildings.
-    hasRole('chair', 'member', 'supervisor', 'teller')
-      ? read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path: { community } } }))
-      : { items: [] },
+    hasRole('chair', 'member', 'supervisor', 'teller') ? readBuildings(community) : [],
     read(api.GET('/api/v1/communities/{community}/office', { params: { path: { community } } })),
   ]);
 
   return {
     staff: [...staff, ...company],
     open: invitations.filter((invitation) => invitation.state === 'open'),
-    buildings: buildings.items,
+    buildings,
     offices,
   };
 });
@@ -145,11 +145,7 @@ const takeChair = (): Promise<void> =>
 
 const withdraw = ({ id }: Invitation): Promise<void> =>
   send(async () => {
-    await read(
-      api.DELETE('/api/v1/communities/{community}/invitations/{invitation}', {
-        params: { path: { community, invitation: id } },
-      }),
-    );
+    await withdrawInvitation(community, id);
     tell(TEXTS.withdrawn);
     await staffQuery.again();
   });

@@ -4,7 +4,7 @@
  * appears next to their name.
  */
 import { UserCheck } from 'lucide';
-import { computed, reactive, ref } from 'vue';
+import { computed, reactive, ref, shallowRef, watch } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { asRefused, useQuery } from '../../base/query.ts';
@@ -15,20 +15,38 @@ import { readRulings } from '../rulings/rulings.ts';
 import TellerQuota from '../team/TellerQuota.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
 import { ROLES } from '../words.ts';
-import { formatBuildingList, readAppointedStaff, readStaff, type Colleague } from './staff.ts';
+import AssignDialog from './AssignDialog.vue';
+import CanvasserTable from './CanvasserTable.vue';
+import {
+  formatBuildingList,
+  isCounted,
+  readAppointedStaff,
+  readBuildings,
+  readStaff,
+  type Colleague,
+} from './staff.ts';
 import { JOBS, TEXTS } from './words.ts';
 import './people.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const context = usePlace();
+const hasEnded = computed(() => isCounted(context.poll.value?.state));
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const mayAppoint = computed(() => isChair.value && !hasEnded.value);
+
 const staffQuery = useQuery(async () => {
-  const [staff, serving] = await Promise.all([readStaff(community), readAppointedStaff(community, poll)]);
+  const [staff, serving, buildings] = await Promise.all([
+    readStaff(community),
+    readAppointedStaff(community, poll),
+    mayAppoint.value ? readBuildings(community) : [],
+  ]);
   const barred = new Set(staff.filter((person) => person.property_staff).map((person) => person.account));
   const appointed = new Set(serving.map((person) => `${person.account} ${person.role}`));
-  return { staff, barred, appointed };
+  return { staff, barred, appointed, buildings };
 });
+const reload = (): Promise<unknown> => Promise.all([staffQuery.again(), loadWork()]);
 const keyOf = ({ account, role }: Colleague): string => `${account} ${role}`;
 
 interface RoleGroup {
@@ -50,10 +68,6 @@ const roleGroups = computed((): readonly RoleGroup[] => {
   });
 });
 
-const ENDED_STATES = ['counted', 'published', 'final', 'filed', 'cancelled'];
-const hasEnded = computed(() => ENDED_STATES.includes(context.poll.value?.state ?? ''));
-const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
-const mayAppoint = computed(() => isChair.value && !hasEnded.value);
 const rulings = useQuery(async () => (isChair.value && hasEnded.value ? readRulings(community, poll) : undefined));
 
 function mayChange(person: Colleague): boolean {
@@ -90,7 +104,7 @@ async function changeAll(people: readonly Colleague[], serve: boolean): Promise<
     }
   }
 
-  await Promise.all([staffQuery.again(), loadWork()]);
+  await reload();
   busy.value = false;
   if (changed.length === 0) return;
 
@@ -103,6 +117,28 @@ async function changeAll(people: readonly Colleague[], serve: boolean): Promise<
     serve ? bilingual(`已指定：${who}`, `Appointed: ${who}`) : bilingual(`不再指定：${who}`, `Removed: ${who}`),
     hasEnded.value ? undefined : undo,
   );
+}
+
+const canvassers = computed(() =>
+  (staffQuery.value?.staff ?? []).filter(
+    (person) => person.role === 'canvasser' && staffQuery.value?.appointed.has(keyOf(person)),
+  ),
+);
+/** Today does not ask about a late canvasser who only delivers, so this is the way to confirm her in advance. */
+const unconfirmed = useQuery(async () => {
+  if (hasEnded.value || !isInGroup(context.community.value)) return [];
+
+  const params = { path: { community, poll } };
+  const { questions } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/staff-questions', { params }));
+  return questions.filter(({ kind }) => kind === 'invitation').map(({ account }) => account);
+});
+watch(canvassers, () => unconfirmed.again());
+
+const canvasserToAssign = shallowRef<Colleague>();
+
+function closeAndReload(): Promise<unknown> {
+  canvasserToAssign.value = undefined;
+  return reload();
 }
 
 const unappointed = computed(() => roleGroups.value.flatMap(({ available }) => available));
@@ -123,7 +159,7 @@ const summary = computed(() => {
 
 <template>
   <h1 class="unseen">{{ t(TEXTS.serving) }}</h1>
-  <AskedPart v-slot="{ value: { barred, appointed } }" :asked="staffQuery">
+  <AskedPart v-slot="{ value: { barred, appointed, buildings } }" :asked="staffQuery">
     <VerdictCard
       :icon="UserCheck"
       :heading="t(summary.heading)"
@@ -146,7 +182,7 @@ const summary = computed(() => {
         <p>{{ t(JOBS[role]) }}</p>
       </header>
       <TellerQuota v-if="role === 'teller'" :community="community" :poll="poll" />
-      <p v-if="people.length === 0" class="panel">
+      <p v-if="people.length === 0 && (role === 'teller' || !mayAppoint)" class="panel">
         {{ t(TEXTS.none) }}
         <RouterLink :to="linkTo('people', community)">{{ t(TEXTS.toPeople) }}</RouterLink>
       </p>
@@ -162,6 +198,21 @@ const summary = computed(() => {
             <span><strong lang="zh-CN">{{ person.name }}</strong> <small>{{ person.login }}</small></span>
           </label>
           <span v-if="role === 'canvasser'" class="soft apart">{{ t(formatBuildingList(person.buildings)) }}</span>
+          <button
+            v-if="role === 'canvasser' && buildings.length > 0"
+            type="button"
+            class="small-button"
+            @click="canvasserToAssign = person"
+          >
+            {{ t(TEXTS.assign) }}
+          </button>
+          <RouterLink
+            v-if="role === 'canvasser' && unconfirmed.value?.includes(person.account)"
+            class="apart"
+            :to="linkTo('confirmations', community, poll)"
+          >
+            {{ t(TEXTS.confirmFirst) }}
+          </RouterLink>
           <span v-if="barred.has(person.account)" class="complaint apart">{{ t(TEXTS.property) }}</span>
           <span v-if="errors.has(keyOf(person))" class="complaint apart" role="alert">
             {{ '✗' }}
@@ -169,7 +220,25 @@ const summary = computed(() => {
           </span>
         </li>
       </ul>
+      <CanvasserTable
+        v-if="role === 'canvasser' && mayAppoint"
+        :community="community"
+        :poll="poll"
+        :buildings="buildings"
+        :canvassers="canvassers"
+        @changed="reload"
+      />
     </section>
+    <AssignDialog
+      v-if="canvasserToAssign"
+      :community="community"
+      :colleague="canvasserToAssign"
+      :buildings="buildings"
+      :others="canvassers.filter((person) => person.account !== canvasserToAssign?.account)"
+      @close="canvasserToAssign = undefined"
+      @done="closeAndReload"
+      @changed="reload"
+    />
     <FoldPart :title="t(TEXTS.servingRule)">
       <p>{{ t(TEXTS.servingWhy) }}</p>
     </FoldPart>

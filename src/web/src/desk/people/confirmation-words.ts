@@ -40,8 +40,8 @@ export function describeQuestion({ kind, name, is_blocking: isBlocking }: Questi
     case 'invitation':
       return {
         situation: bilingual(
-          `${name}是会议公告以后才加入的。${UNCONFIRMED.zh}`,
-          `${name} joined after the meeting notice. ${UNCONFIRMED.en}`,
+          `${name}是会议公告以后才加入的。${UNCONFIRMED.zh}三长只送通知单的，不用确认。`,
+          `${name} joined after the meeting notice. ${UNCONFIRMED.en} A canvasser who only delivers slips needs no confirmation.`,
         ),
         ...watched,
       };

@@ -50,6 +50,20 @@ export const readInvitations = (community: string): Promise<Invitation[]> =>
     ),
   );
 
+export async function withdrawInvitation(community: string, invitation: string): Promise<void> {
+  const params = { path: { community, invitation } };
+  await read(api.DELETE('/api/v1/communities/{community}/invitations/{invitation}', { params }));
+}
+
+export async function readBuildings(community: string): Promise<readonly Schema<'Building'>[]> {
+  const params = { path: { community } };
+  return (await read(api.GET('/api/v1/communities/{community}/roll/buildings', { params }))).items;
+}
+
+/** Whether it is too late to appoint canvassers for a poll in this state. */
+export const isCounted = (state: string | undefined): boolean =>
+  ['counted', 'published', 'final', 'filed', 'cancelled'].includes(state ?? '');
+
 /** Makes the signed-in operator the chair by creating an invitation and accepting it immediately. */
 export async function becomeChair(community: string, header: Readonly<Record<string, string>>): Promise<void> {
   const { link } = await read(

@@ -79,11 +79,15 @@ export const TEXTS = {
     '写姓名，一行一位，每人得到一个链接。可以不写。',
     'Optional. Enter one name per line. Each person gets their own link.',
   ),
-  whereLater: bilingual('楼栋等他们加入以后，再逐个分配。', 'You can assign buildings once they have joined.'),
   next: bilingual('下一位', 'Next person'),
   role: bilingual('邀请来做什么？', 'What will they do?'),
   where: bilingual('负责哪几栋？', 'Which buildings?'),
-  whereHint: bilingual('以后可以改。', 'You can change this later.'),
+  whereExample: bilingual('比如 1-3、5', 'such as 1-3, 5'),
+  whereMissing: bilingual('请写上负责的楼栋', 'Enter their buildings'),
+  unknownBuildings: bilingual('名册里没有这些楼栋', 'Not on the roll'),
+  addCanvassers: bilingual('添加三长', 'Add canvassers'),
+  confirmFirst: bilingual('要核验业主的，请同事先确认', 'To check owners, get a colleague’s confirmation first'),
+  notJoined: bilingual('还没加入', 'Not joined yet'),
   isProperty: bilingual('是物业公司或投标单位的人', 'They work for the property company or a bidder'),
   make: bilingual('生成邀请链接', 'Create link'),
   linkReady: bilingual('邀请链接', 'Invitation link'),
@@ -120,8 +124,8 @@ export const TEXTS = {
 
   serving: bilingual('计票和上门人员', 'Tellers and canvassers'),
   servingWhy: bilingual(
-    '每次表决单独指定。没有指定的人，这次不能发放、收回、清点选票，不能送纸质选票，也不能确认业主身份。指定过三长以后，没有指定的三长也不能再送通知单；计票人也一样。',
-    'Tellers and canvassers are appointed for each poll. Only those appointed can issue, receive or count paper ballots, or confirm owners’ identities. Once a canvasser is appointed, other canvassers cannot deliver slips. The same applies to tellers.',
+    '没有指定的计票人和三长，这次不能发放、收回、清点选票，也不能确认业主身份。这次还没有指定过三长时，有账号的三长都能送通知单；指定过以后，只有指定的人能送。计票人也一样。',
+    'Tellers and canvassers are appointed for each poll. Only those appointed can issue, receive or count paper ballots, or confirm owners’ identities. Any canvasser can deliver slips until one is appointed, and then only those appointed can. The same applies to tellers.',
   ),
   all: bilingual('全部指定', 'Appoint all'),
   few: bilingual(
@@ -140,10 +144,16 @@ export const TEXTS = {
   otherRoles: bilingual('其他身份…', 'Other roles…'),
   servingRule: bilingual('没有指定的人，这次不能做什么？', 'Which tasks need an appointment?'),
   servingHint: bilingual(
-    '光有账号不够，要在这里选进这次表决。上一次表决的人可能已经带过来，请核对。',
-    'Select the people for this poll, even if they already have accounts. Some may have been carried over from the last poll, so check the list.',
+    '打了勾的人，才能在这次表决里经手纸质选票。上一次表决的人可能已经带过来，请核对。',
+    'Only the people who are ticked can handle this poll’s paper ballots. Some may have been carried over from the last poll, so check the list.',
   ),
   nobodyJoined: bilingual('还没有人加入', 'Nobody has joined yet'),
   missingRoles: bilingual('还没有工作台账号的', 'Roles still to fill'),
   allRoles: bilingual('办表决要用的身份都有人了。', 'All roles needed for a poll are filled.'),
 } satisfies Record<string, Bilingual>;
+
+export const labelCanvasser = (number: number): Bilingual =>
+  bilingual(`第 ${number} 位三长的姓名`, `Name of canvasser ${number}`);
+
+export const describeAppointment = (poll: string): Bilingual =>
+  bilingual(`加入以后，就是“${poll}”的三长，不用再指定。`, `Joining also appoints them for “${poll}”.`);

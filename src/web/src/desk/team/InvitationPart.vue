@@ -7,8 +7,9 @@ import CopyButton from '../parts/CopyButton.vue';
 import { invitationWords } from '../people/invitation-words.ts';
 import { usePlace } from '../work.ts';
 import { askToScan, TEXTS } from './words.ts';
+import './team.css';
 
-defineProps<{ name: string; link: string }>();
+const { grant = 'member' } = defineProps<{ name: string; link: string; grant?: 'member' | 'canvasser' }>();
 const { community } = usePlace();
 </script>
 
@@ -16,7 +17,7 @@ const { community } = usePlace();
   <div v-if="hasPublicAddress()" class="team-invitation">
     <QrCode :text="link" :label="t(askToScan(name))" />
     <p>{{ t(askToScan(name)) }}</p>
-    <CopyButton class="small-button" :text="t(invitationWords(community?.name ?? '', 'member', link, name))">
+    <CopyButton class="small-button" :text="t(invitationWords(community?.name ?? '', grant, link, name))">
       {{ t(TEXTS.copyInvitation) }}
     </CopyButton>
   </div>
