@@ -18,6 +18,7 @@ mod extracts;
 mod filing;
 mod formation;
 mod holidays;
+mod homes;
 mod interruptions;
 mod long_holidays;
 mod mishaps;

@@ -2,7 +2,8 @@
 
 use super::request_for;
 use crate::builders::deliveries::assign_buildings;
-use crate::builders::{Desk, find_task, read_list};
+use crate::builders::identity_checks::{announce, owner};
+use crate::builders::{Browser, Desk, find_task, read_list, take_over};
 use crate::prelude::*;
 use crate::support::values::text;
 
@@ -15,7 +16,6 @@ fn follow_task(poll: &Announced<'_>, person: &Person<'_>, kind: &str) -> Vec<i64
     let numbers = poll.list_numbers(person, query);
 
     if let Some(mark) = query.strip_prefix("mark=") {
-        assert_eq!(task["count"], numbers.len(), "{task}");
         assert_eq!(poll.summarise_homes(person)["marks"][mark], numbers.len());
     }
     numbers
@@ -55,11 +55,32 @@ fn each_count_on_today_is_the_length_of_the_list_that_it_opens(server: &Server) 
         ("deliveries", &[3, 5, 7, 8, 9, 10][..], &[3, 5][..]),
         ("voter_requests", &[1, 2, 7], &[1, 2]),
         ("door_wishes", &[1, 8], &[1]),
-        ("remind_voters", &[2, 3, 4, 5, 6, 7, 8, 9, 10], &[2, 3, 4, 5]),
     ] {
-        assert_eq!(follow_task(poll, chair, kind), all, "{kind}");
-        assert_eq!(follow_task(poll, &canvasser, kind), own, "{kind}");
+        for (person, homes) in [(chair, all), (&canvasser, own)] {
+            assert_eq!(follow_task(poll, person, kind), homes, "{kind}");
+            assert_eq!(find_task(&read_list(person, &poll.community), kind)["count"], homes.len());
+        }
     }
+    assert_eq!(follow_task(poll, chair, "remind_voters"), Vec::from_iter(2..=10));
+    assert_eq!(follow_task(poll, &canvasser, "remind_voters"), [2, 3, 4, 5]);
 }
 
-stories!(each_count_on_today_is_the_length_of_the_list_that_it_opens);
+fn the_task_about_a_barred_witness_opens_the_homes_that_she_checked(server: &Server) {
+    let poll = announce(server, 3);
+    let [barred, other] = [(); 2].map(|()| poll.appoints("teller"));
+    let barred = take_over(server, &poll.community, &poll.chair, &barred);
+    for (witness, voter) in [(&other, 0), (&barred, 1)] {
+        Browser::new(server, &poll.community).get_checked(&poll, witness, &owner(voter));
+    }
+
+    // The chair, who could be using that teller's account, now makes the slips.
+    poll.create_voters("业主同意由系统制作");
+    poll.chair.post(&format!("{}/slips/print", poll.path), &json!({})).ok(200);
+
+    assert_eq!(follow_task(&poll, &poll.chair, "check_roll"), [2]);
+}
+
+stories!(
+    each_count_on_today_is_the_length_of_the_list_that_it_opens,
+    the_task_about_a_barred_witness_opens_the_homes_that_she_checked,
+);

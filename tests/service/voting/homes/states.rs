@@ -59,6 +59,7 @@ fn an_owner_who_cannot_get_on_alone_is_called(server: &Server) {
     vote.enrol(&owner(3));
     poll.deliver_slips(&vote.member, &[4]).ok(201);
     assert_eq!(read_row(poll, 4), "in_review review");
+    assert_eq!(poll.list_numbers(&poll.chair, "mark=hindered"), [3, 4]);
 }
 
 fn a_home_that_lives_elsewhere_is_called_until_somebody_meets_the_owner(server: &Server) {

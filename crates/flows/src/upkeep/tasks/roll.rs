@@ -63,7 +63,7 @@ const REPEAT_CHECKS: Template = Template {
             "This witness may have handled the slips, or has a conflict of interest. Tell the owners to see another staff member or vote on paper",
         ],
         button: ["看是哪些户", "See the flats"],
-        screen: Screen::Poll("homes?state=needs_call"),
+        screen: Screen::Poll("homes?mark=hindered"),
     },
 };
 

@@ -103,6 +103,8 @@ text_enum! {
         Requested,
         /// It asked for a paper ballot or for help during a visit.
         Wished,
+        /// The owner's approvals do not open this poll's ballot.
+        Hindered,
     }
 }
 
@@ -165,6 +167,7 @@ impl Home {
                 household.requests.iter().any(|request| request.state == RequestState::Waiting)
             }
             Mark::Wished => self.wish().is_some(),
+            Mark::Hindered => self.registration.as_ref().is_some_and(|one| one.hindrance.is_some()),
         }
     }
 
@@ -195,10 +198,8 @@ impl Home {
             HomeState::InReview => NextAction::Review,
             HomeState::NeedsCall | HomeState::PhotoRejected => NextAction::Call,
             _ if self.has_declined() => return None,
-            HomeState::Registered => match &self.registration {
-                Some(registration) if registration.hindrance.is_some() => NextAction::Call,
-                _ => NextAction::Remind,
-            },
+            HomeState::Registered if self.has_mark(Mark::Hindered) => NextAction::Call,
+            HomeState::Registered => NextAction::Remind,
             _ if self.has_mark(Mark::Away) => NextAction::Call,
             _ => NextAction::Visit,
         })
