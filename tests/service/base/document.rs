@@ -67,8 +67,7 @@ fn every_operation_is_described() {
         let submitted = json
             && path.starts_with("/api/v1/public/")
             && !KEYLESS.iter().any(|part| path.contains(part));
-        // A preview changes nothing, so it needs no idempotency key.
-        let changes = method == "POST" && !path.ends_with("/preview");
+        let changes = method == "POST" && !UNCHANGING.iter().any(|end| path.ends_with(end));
         let takes_key = changes && (operation["security"].is_null() || submitted);
         assert_eq!(named("Idempotency-Key"), takes_key, "{place}");
     }
@@ -91,6 +90,11 @@ fn every_tag_is_used_and_in_one_group() {
         .collect();
     assert_eq!(used.len(), tags.len());
 }
+
+/// Staff POST routes that change nothing, and so take no idempotency key. Phone numbers and postal
+/// addresses must not be stored with a reply.
+const UNCHANGING: [&str; 4] =
+    ["/preview", "/homes/{number}/call", "/voter-requests/{request}/look", "/papers/forms"];
 
 /// Public POST routes that take no idempotency key. They are safe to repeat, and responses with
 /// tokens must not be stored for a day.

@@ -226,7 +226,9 @@ fn a_new_owner_votes_once_a_second_person_has_approved(server: &Server) {
         let request = phone.request_check(&person(room, names[0]));
         let shown = poll.handle_check(&fixture.teller, "look", &request).ok(200);
         assert!(shown["owner_note"]["zh"].as_str().unwrap().contains("复核"));
-        assert!(fixture.read_tasks().contains(&format!("1-1-{room} 的业主变更")));
+        assert!(fixture.read_tasks().contains(&format!("复核您改的 1-1-{room}")));
+        let colleagues_tasks = read_list(&fixture.member, &poll.community).to_string();
+        assert!(colleagues_tasks.contains(&format!("1-1-{room} 的业主变更")));
 
         fixture.approve_all();
         fixture.assert_votes(&phone, index);

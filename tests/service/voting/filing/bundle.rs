@@ -46,10 +46,9 @@ fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Serve
         &weight(10, desk.area(&on_paper)),
     );
 
-    // Ten of twelve voters received a paper ballot. The warning must not reveal that an eleventh
-    // has voted online.
+    // Ten of twelve voters received a paper ballot, and an eleventh clearly had her slip.
     assert!(
-        desk.open.poll.chair.get(&desk.poll_path("road")).text.contains("\"2 户没有送达记录\"")
+        desk.open.poll.chair.get(&desk.poll_path("road")).text.contains("\"1 户没有送达记录\"")
     );
 
     desk.closes();
