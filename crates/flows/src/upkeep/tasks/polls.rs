@@ -196,6 +196,7 @@ pub(super) fn list_poll_tasks(
     }
 
     super::team::warn_before_announcing(ctx, poll, &mut tasks)?;
+    super::team::offer_canvassers(ctx, &facts, &mut tasks)?;
     super::team::add_key_task(ctx, &facts, &mut tasks)?;
     if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
         tasks.extend(papers::find_paper_task(ctx, &facts)?);
