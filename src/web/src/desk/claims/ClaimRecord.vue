@@ -71,7 +71,7 @@ function finishUndoing(): void {
       :community="community"
       :details="details"
       :version="version"
-      :reverts-roll="details.can_undo && mayChangeRoll"
+      :reverts-roll="details.can_undo === true && mayChangeRoll"
       @close="isUndoing = false"
       @done="finishUndoing"
     />
