@@ -46,7 +46,8 @@ async function renderDoor(home: Home, round: Partial<Round>): Promise<string> {
 }
 
 it('further flats stand in walking order, point to the main one and are not counted', () => {
-  const { action: _, ...voted } = createHome('1001', { state: 'took_part' });
+  const voted = createHome('1001', { state: 'took_part' });
+  delete voted.action;
   const doors = [createHome('102'), createHome('201'), voted] as const;
   const toFurther = (room: string, number: number, main: ReturnType<typeof toAddress>) => ({
     number,

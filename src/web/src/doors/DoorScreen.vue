@@ -6,7 +6,6 @@ import { fetchJson } from '../base/api.ts';
 import { deadline, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
-import QrCode from '../base/QrCode.vue';
 import { hasPublicAddress } from '../base/service.ts';
 import { labelled } from '../desk/words.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
@@ -15,6 +14,7 @@ import { isDelivery, isDone, needsVisit, type Home, type Note, type Request } fr
 import OnlineProblem from './OnlineProblem.vue';
 import { phone, refresh } from './phone.ts';
 import { goTo } from './place.ts';
+import RegistrationCode from './RegistrationCode.vue';
 import type { Round } from './storage.ts';
 import VisitText from './VisitText.vue';
 import { alsoOwns, OUTCOMES, promisedBy, STATES, TEXTS } from './words.ts';
@@ -37,10 +37,6 @@ const slipToDeliver = computed(() =>
 const canRegister = computed(
   () => round.takesChecks && hasPublicAddress() && ['waiting', 'delivered', 'photo_rejected'].includes(home.state),
 );
-const registrationLink = computed(() => {
-  const flat = encodeURIComponent(JSON.stringify([home.building, home.stair, home.room]));
-  return `${location.origin}/e/${round.community}#/register/${flat}`;
-});
 const canLoseSlip = computed(
   () => !round.isPaperOnly && home.delivery === 'handed_over' && !isDone(home) && !findRequest('slip'),
 );
@@ -119,13 +115,12 @@ function handToOwner(slip: string): void {
       {{ t(OUTCOMES.wish_met) }}
     </button>
 
-    <div v-if="canRegister" class="invite">
-      <QrCode :text="registrationLink" :label="t(TEXTS.registrationCode)" />
-      <p>
-        <b>{{ t(TEXTS.scanToRegister) }}</b>
-        {{ t(hasDelivered || slipToDeliver ? TEXTS.colleagueChecks : TEXTS.thenScan) }}
-      </p>
-    </div>
+    <RegistrationCode
+      v-if="canRegister && !slipToDeliver"
+      :community="round.community"
+      :flat="home"
+      :advice="hasDelivered ? TEXTS.colleagueChecks : TEXTS.thenScan"
+    />
     <div v-if="!isDone(home)" class="pair">
       <button
         v-for="outcome in DOOR_OUTCOMES"
@@ -137,6 +132,13 @@ function handToOwner(slip: string): void {
         {{ t(OUTCOMES[outcome]) }}
       </button>
     </div>
+    <!-- Above the outcomes and below a delivery, it would push them off the screen. -->
+    <RegistrationCode
+      v-if="canRegister && slipToDeliver"
+      :community="round.community"
+      :flat="home"
+      :advice="TEXTS.colleagueChecks"
+    />
 
     <p v-if="home.deliverer && !home.visits.some(isDelivery)" class="visit">
       {{ t(labelled(TEXTS.deliverer, home.deliverer)) }}

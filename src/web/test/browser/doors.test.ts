@@ -53,7 +53,7 @@ async function listHomes(stage: Stage): Promise<Home[]> {
   );
 }
 
-async function appointCanvasser(stage: Stage, buildings: readonly string[]): Promise<Person> {
+async function appointCanvasser(stage: Stage, buildings: string[]): Promise<Person> {
   const canvasser = await stage.chair.brings(stage.community, 'canvasser');
   await stage.chair.ok(
     'PUT',
@@ -332,6 +332,7 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     await tap(page, /^扫存根/);
     await page.getByRole('heading', { name: /3栋2单元102/ }).waitFor();
     await inspectPhone(page, 'door');
+    expect(await inSight(page.getByRole('button', { name: '家里没人' }))).toBe(1);
     await tap(page, /^代收/);
     for (const choice of ['家人代收', '配偶', '签在手机上']) await page.getByLabel(choice).check();
     await page.getByLabel(/代收人姓名/).fill('钱多多');
