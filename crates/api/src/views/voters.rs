@@ -188,11 +188,14 @@ pub struct VoterQuery {
     stair: Option<String>,
     /// A voter's number on the roll.
     number: Option<i64>,
+    /// Several voters' numbers on the roll.
+    #[serde(default)]
+    numbers: Vec<i64>,
 }
 
 impl From<VoterQuery> for VoterFilter {
     fn from(filter: VoterQuery) -> Self {
-        let VoterQuery { building, stair, number } = filter;
-        Self { building, stair, number }
+        let VoterQuery { building, stair, number, numbers } = filter;
+        Self { building, stair, number, numbers }
     }
 }

@@ -140,7 +140,7 @@ fn print_slips(
 
         let filter = body.read()?.into();
         let origin = service.web_origin();
-        let printed_slips = slips::load_for_printing(ctx, access, &poll, &filter, &[], origin)?;
+        let printed_slips = slips::load_for_printing(ctx, access, &poll, &filter, origin)?;
 
         let to_view = |slip: slips::PrintedSlip| SlipView {
             number: slip.number,
@@ -199,8 +199,7 @@ async fn print_sheet(
             ctx,
             access,
             &poll,
-            &VoterFilter { building, stair, number },
-            &numbers,
+            &VoterFilter { building, stair, number, numbers },
             service.web_origin(),
         )?;
         let community = communities::get(ctx, access)?;
@@ -381,8 +380,7 @@ async fn download_qr_code(call: StaffCall, path: PathParams<VoterPath>) -> Answe
         let poll = polls::load(ctx, access, &path.poll)?;
 
         let filter = VoterFilter { number: Some(path.number), ..VoterFilter::default() };
-        let printed =
-            slips::load_for_printing(ctx, access, &poll, &filter, &[], service.web_origin())?;
+        let printed = slips::load_for_printing(ctx, access, &poll, &filter, service.web_origin())?;
         let slip = printed.first().ok_or(Error::NotFound)?;
         let fragment = slip.fragment.as_ref().ok_or(Refusal::MadeByAuthority)?;
 

@@ -299,15 +299,14 @@ pub struct PrintedSlip {
     pub fragment: Option<Zeroizing<String>>,
 }
 
-/// Returns slips for printing, in the order of the roll. If `numbers` is not empty, returns only
-/// those voters' slips. The call is recorded in the audit log. If the service generates the
-/// credentials, it is recorded as an access to them. `origin` is the address in the slips' links.
+/// Returns slips for printing, in the order of the roll. The call is recorded in the audit log. If
+/// the service generates the credentials, it is recorded as an access to them. `origin` is the
+/// address in the slips' links.
 pub fn load_for_printing(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
     filter: &VoterFilter,
-    numbers: &[i64],
     origin: &str,
 ) -> Result<Vec<PrintedSlip>> {
     poll.check_uses_slips()?;
@@ -318,8 +317,7 @@ pub fn load_for_printing(
     let serials = serials_by_voter(ctx, id)?;
     let mut printed = Vec::new();
     let mut voters = voter::all(ctx.conn, id)?;
-    voters
-        .retain(|row| filter.matches(row) && (numbers.is_empty() || numbers.contains(&row.number)));
+    voters.retain(|row| filter.matches(row));
     if voters.is_empty() {
         return Err(filter.no_match_refusal().into());
     }

@@ -54,6 +54,8 @@ pub struct VoterFilter {
     pub stair: Option<String>,
     /// Selects only the voter who has this number on the roll.
     pub number: Option<i64>,
+    /// Selects only the voters with these numbers, unless it is empty.
+    pub numbers: Vec<i64>,
 }
 
 impl VoterFilter {
@@ -62,6 +64,7 @@ impl VoterFilter {
         self.building.as_ref().is_none_or(|building| *building == voter.building)
             && self.stair.as_ref().is_none_or(|stair| *stair == voter.stair)
             && self.number.is_none_or(|number| number == voter.number)
+            && (self.numbers.is_empty() || self.numbers.contains(&voter.number))
     }
 
     /// Returns the refusal to use when the filter matches no voter. The refusal names the most
@@ -69,6 +72,7 @@ impl VoterFilter {
     pub(crate) const fn no_match_refusal(&self) -> Refusal {
         let field = match (self.number, &self.stair) {
             (Some(_), _) => "number",
+            _ if !self.numbers.is_empty() => "numbers",
             (None, Some(_)) => "stair",
             (None, None) => "building",
         };

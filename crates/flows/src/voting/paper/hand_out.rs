@@ -226,7 +226,7 @@ fn select_voters(
 ) -> Result<Vec<(Voter, Option<Paper>)>> {
     match recipients {
         Recipients::Building { building, stair } => {
-            let filter = VoterFilter { building: Some(building), stair, number: None };
+            let filter = VoterFilter { building: Some(building), stair, ..VoterFilter::default() };
             select_building_voters(ctx, community, poll, &filter)
         }
         Recipients::Voters { list, reissue } => {
