@@ -88,7 +88,7 @@ describe('the staff console menu', () => {
       'retention',
     ].map((path) => `/c/c1/${path}`);
     const poll =
-      'items candidates notices objections turnout deliveries papers envelopes witness mandates opening count result filing staff'.split(
+      'items candidates notices objections homes turnout papers envelopes witness mandates opening count result filing staff'.split(
         ' ',
       );
     expect(tabsOf({ ...CHAIR, roles: ['chair', 'teller'] })).toEqual(
@@ -109,7 +109,7 @@ describe('the staff console menu', () => {
     const listTabs = (state: string): string[] => tabsOf({ ...view, poll: { id: 'p1', state, elects: true } });
     const states = ['draft', 'roll_published', 'announced', 'open', 'closed', 'counted'];
 
-    expect(states.map((state) => listTabs(state).length)).toEqual([20, 22, 28, 30, 31, 32]);
+    expect(states.map((state) => listTabs(state).length)).toEqual([20, 22, 27, 29, 30, 31]);
     for (const path of ['term', 'meetings', 'messages']) expect(listTabs('open')).not.toContain(`/c/c1/${path}`);
   });
 
@@ -119,15 +119,15 @@ describe('the staff console menu', () => {
         ...CHAIR,
         roles: ['member', 'teller'],
         lacksPublicAddress: true,
-        poll: { id: 'p1', state, isPaperOnly: true },
+        poll: { id: 'p1', state },
       })
         .find(({ name }) => name.zh === '投票')
         ?.tabs.map(({ name }) => name.zh);
 
     expect(['draft', 'announced', 'open', 'closed'].map(listTabs)).toEqual([
       undefined,
-      ['印发纸质选票', '委托与帮扶'],
-      ['投票情况', '印发纸质选票', '收票台', '委托与帮扶'],
+      ['各户', '纸质选票', '委托与帮扶'],
+      ['各户', '投票情况', '纸质选票', '收票台', '委托与帮扶'],
       undefined,
     ]);
   });

@@ -46,7 +46,7 @@ test('two tellers print, scan and count paper ballots on one laptop', async ({ b
   /** Every request that the laptop makes while ballots are being entered. */
   const requests: { method: string; url: URL }[] = [];
 
-  const { stage, buildings, stairs } = await announceInEstate(program, FLAT_COUNT);
+  const { stage, stairs } = await announceInEstate(program, FLAT_COUNT);
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
   await voting.open();
@@ -99,9 +99,9 @@ test('two tellers print, scan and count paper ballots on one laptop', async ({ b
     await page.keyboard.press('Enter');
   }
 
-  await test.step('ballots are printed by building, handed out by stairwell and scanned once', async () => {
-    page = await signIn(await openScreen(laptop, 'papers'), first);
-    const printed = await stopwatch.measure('printing', () => printPapers(page, buildings));
+  await test.step('ballots are printed, handed out by stairwell and scanned once', async () => {
+    page = await signIn(await openScreen(laptop, 'homes'), first);
+    const printed = await stopwatch.measure('printing', () => printPapers(page));
     expect(printed).toHaveLength(FLAT_COUNT);
     await stopwatch.measure('hand-out', () => handOver(page, stairs));
     await page.close();

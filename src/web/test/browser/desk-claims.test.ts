@@ -248,9 +248,19 @@ test('a supervisor compares a repeat, overrules and undoes, but cannot change th
   expect(await readStatus(office, repeat)).toBe('enrolled');
 
   await page.getByRole('link', { name: '查找和导出' }).click();
-  await page.getByRole('link', { name: '核验记录' }).click();
-  await page.getByRole('row', { name: /王小明 · 照片.*有效期到/ }).waitFor();
-  await page.getByRole('link', { name: '全部登记' }).click();
+  const listUrl = page.url().replace(/\/claims.*/, '/claims/all');
+  const [checks] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: '导出核验记录' }).click(),
+  ]);
+  expect(await checks.failure()).toBeNull();
+  await page.goto(listUrl.replace('claims/all', 'roll/3-2-101'));
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /有效期到[^]*王小明 · 照片/ })
+    .first()
+    .waitFor();
+  await page.goto(listUrl);
   await page.getByRole('button', { name: '存为 Excel' }).waitFor();
   await inspect(page, 'claims-all');
   await page.getByRole('row', { name: repeat.number }).getByRole('link').click();

@@ -131,10 +131,11 @@ test('the printing screen gives the pages of a ballot, and says to print on one 
   const [teller] = await appointTellers(stage);
   await stage.chair.ok('POST', `${stage.path}/voters`, { body: { made_by: 'service', because: '业主同意由系统制作' } });
 
-  const { page } = await sitDown(browser, program, teller, screenOf(stage, 'papers'));
-  await expect(page.locator('.panel.warn')).toContainText(/请单面打印.*每户的选票有 2 页，请订在一起/);
+  const { page } = await sitDown(browser, program, teller, screenOf(stage, 'homes'));
+  await page.getByRole('checkbox', { name: '全选' }).check();
+  await expect(page.locator('.selection')).toContainText(/请单面打印.*每户的选票有 2 页，请订在一起/);
   await inspect(page, 'papers-two-pages');
 
-  await page.getByRole('button', { name: '印发 3栋' }).click();
+  await page.getByRole('button', { name: '打印 8 张纸质选票' }).click();
   await expect(page.locator('.sheet-paper .mark').first()).toContainText('共 2 页');
 });

@@ -255,7 +255,6 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
   await consoles.step('the chair sees where turnout is low and extends the voting period', async () => {
     const page = await openAs(stage.chair, '投票情况');
     await page.locator('.gap-card').getByText('还差 5 人').waitFor();
-    expect(await page.locator('.first-card').innerText()).toMatch(/这个单元都投了就够[^]*3栋2单元/);
     expect(await page.locator('.stair-map .picked').innerText()).toMatch(/^7/);
     expect(await page.getByRole('table', { name: '每天累计多少人' }).getByRole('cell').last().textContent()).toBe('1');
     const [figure, line] = await Promise.all(
@@ -287,21 +286,22 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
   });
 
   await consoles.step('a member records a delivery, finds it in the list, and undoes it', async () => {
-    const page = await openAs(stage.members[0] as Person, '通知单送达');
-    await page.getByText('共 6 条').waitFor();
+    const page = await openAs(stage.members[0] as Person, '各户');
+    await page.getByRole('link', { name: '还没送到 6' }).waitFor();
+    await pressButton(page, '更多');
+    await pressButton(page, '按存根登记送达');
     // Type as a scanner does. After an invalid serial, the field must keep focus and accept the next one.
     await page.getByLabel('通知单编号').focus();
     await page.keyboard.type(`XXXX\n${voting.slip(2).slice(-8)}\n`);
     await page.getByRole('alert').getByText('XXXX').waitFor();
     await page.getByText('通知单已送达：3栋2单元102 王**').waitFor();
-    await page.getByText('共 5 条').waitFor();
-    await page.getByRole('heading', { name: '还有 5 户没有送到' }).waitFor();
-    await page.getByText('8 张纸质通知单，已送到 3 张').waitFor();
+    await page.getByRole('link', { name: '还没送到 5' }).waitFor();
+    await page.getByRole('row', { name: /3栋2单元102.*已送通知单/ }).waitFor();
     await inspect(page, 'deliveries');
     const [saved] = await Promise.all([page.waitForEvent('download'), pressButton(page, '存为 Excel')]);
     expect(await saved.failure()).toBeNull();
     await page.getByRole('button', { name: /撤销/ }).click();
-    await page.getByText('共 6 条').waitFor();
+    await page.getByRole('link', { name: '还没送到 6' }).waitFor();
   });
 
   await consoles.step('the timeline shows a disqualified candidate, with the reason as plain text', async () => {
@@ -358,23 +358,34 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
   });
 
   await consoles.step(
-    'a teller prints a building’s ballots, reprints one, and records the hand-out to all but one flat',
+    'a teller prints ballots, reprints one, and records the hand-out to all but one flat',
     async () => {
-      const page = await openAs(first, '印发纸质选票');
+      // The first owner has voted online, and gets her ballot as if the list had not shown that yet.
+      await first.signIn();
+      await first.ok('POST', `${stage.path}/papers`, { body: { count: OWNERS.length } });
+      const { papers } = await first.ok<Schema<'PapersIssued'>>('POST', `${stage.path}/papers/issue`, {
+        body: { voters: [{ number: 1 }] },
+      });
+
+      const page = await openAs(first, '各户');
       const printed = async (button: string): Promise<string[]> => {
         await pressButton(page, button);
         await page.locator('.serial').first().waitFor();
-        areas ??= (await page.locator('.label ~ .mark span').allInnerTexts()).map((text) =>
+        areas ??= ['', ...(await page.locator('.label ~ .mark span').allInnerTexts())].map((text) =>
           text.replace(/[^\d.]/g, ''),
         );
         const found = await page.locator('.serial').allInnerTexts();
         await pressButton(page, '关闭');
         return found;
       };
+      await page.getByRole('checkbox', { name: '全选' }).check();
       await page.getByText('票箱：社区服务站、3栋门厅').waitFor();
-      serials = await printed('印发 3栋');
+      serials = [...papers.map(({ serial }) => serial), ...(await printed('打印 7 张纸质选票'))];
       expect(serials).toHaveLength(OWNERS.length);
-      expect(await printed('印发 3栋')).toEqual(serials);
+      await page.getByRole('checkbox', { name: '全选' }).check();
+      expect(await printed('打印 7 张纸质选票')).toEqual(serials.slice(1));
+
+      await openTab(page, '纸质选票');
       await page.locator('summary', { hasText: '每一张票' }).click();
       expect(await printed('重印这一张')).toHaveLength(1);
       await page.getByText('这些数怎么算').click();
@@ -437,8 +448,9 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       const page = await openAs(second, '收票台');
       const verdict = page.locator('.verdict strong');
 
-      const printer = await openAs(first, '印发纸质选票');
-      await pressButton(printer, '印发 3栋');
+      const printer = await openAs(first, '纸质选票');
+      await printer.locator('summary', { hasText: '每一张票' }).click();
+      await printer.getByRole('row', { name: '3栋2单元101' }).getByRole('button', { name: '重印这一张' }).click();
       await aimCamera(page, printer.locator('.sheet-paper .label').first());
       await pressButton(page, '用摄像头连续扫');
       await verdict.getByText('重复').waitFor();
@@ -543,8 +555,6 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       await page.getByText('计票人、组长和成员都可以上传').waitFor();
       await inspect(page, 'count-progress');
       await page.getByRole('link', { name: /另外指定一位/ }).click();
-      await openTab(page, '业主申请');
-      await page.getByText('没有申请要办').waitFor();
       await goTo(page, '今天');
       await page.locator('main').getByText('请计票人清点纸质选票').waitFor();
     },
@@ -641,9 +651,9 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       await stage.waitFor('result_comment');
       await stage.comesTo('final');
 
-      const page = await openAs(stage.chair, '通知单送达');
+      const page = await openAs(stage.chair, '各户');
       await page.getByText('送达不能再补登').waitFor();
-      expect(await page.getByRole('button', { name: '记下已送达' }).count()).toBe(0);
+      expect(await page.getByRole('checkbox', { name: '全选' }).count()).toBe(0);
 
       // A finalised poll appears among the past polls even before it is filed.
       await openTab(page, '以往的表决');

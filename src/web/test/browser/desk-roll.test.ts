@@ -136,11 +136,11 @@ test('issues a replacement slip in person and records its delivery', async ({ br
   const { chair, community, poll } = await setUp(program);
   const slip = async () =>
     (
-      await chair.ok<{ items: Schema<'SlipListed'>[] }>(
+      await chair.ok<{ polls: Schema<'VoterInPoll'>[] }>(
         'GET',
-        `/api/v1/communities/${community}/polls/${poll}/slips/deliveries/list`,
+        `/api/v1/communities/${community}/roll/card?unit=3-2-101`,
       )
-    ).items[0];
+    ).polls.find((one) => one.poll === poll)?.slip;
   const { page, complaints, outside, close } = await sitDown(browser, program, chair, `/c/${community}/roll`);
   await page.getByRole('link', { name: '3栋2单元102' }).click();
   // The three flats share one slip.

@@ -287,18 +287,24 @@ async function openTellerConsole({ story }: Election, teller: Person): Promise<P
 }
 
 /**
- * Issues a paper ballot to every owner, printing the first building's in the console. Returns the serials and the
+ * Issues a paper ballot to every owner, printing the first stairwell's in the console. Returns the serials and the
  * printed text.
  */
 async function handOut(election: Election, teller: Person): Promise<{ serials: string[]; printed: string }> {
   const { path } = election.stage;
   const page = await openTellerConsole(election, teller);
-  await openTab(page, '印发纸质选票');
-  await page.getByRole('button', { name: /^印发/ }).first().click();
+  await openTab(page, '各户');
+  await page.getByRole('checkbox', { name: '全选' }).waitFor();
+  const stairChoice = page.getByLabel('看哪个单元');
+  if (await stairChoice.isVisible()) await stairChoice.selectOption({ index: 1 });
+  await expect(page.locator('tr.stairwell')).toHaveCount(0);
+  await page.getByRole('checkbox', { name: '全选' }).check();
+  await page.getByRole('button', { name: /^打印 \d+ 张/ }).click();
   await page.locator('.serial').first().waitFor();
   const serials = await page.locator('.serial').allInnerTexts();
   const printed = await page.locator('.sheet-paper').evaluate((sheet) => sheet.shadowRoot?.textContent ?? '');
   await pressButton(page, '关闭');
+  await openTab(page, '纸质选票');
   await page.locator('.paper-row').first().waitFor();
   const stairwells = await page.locator('.paper-row').evaluateAll((rows) => rows.map((row) => row.ariaLabel ?? ''));
   await handOver(page, stairwells);
@@ -309,9 +315,9 @@ async function handOut(election: Election, teller: Person): Promise<{ serials: s
   for (let left = voters - serials.length; left > 0; left -= 500)
     await teller.ok('POST', `${path}/papers`, { body: { count: Math.min(left, 500) } });
   const { stairs } = await teller.ok<{ stairs: Schema<'SlipsOfStair'>[] }>('GET', `${path}/slips/deliveries`);
-  for (const building of [...new Set(stairs.map((stair) => stair.building))].slice(1)) {
+  for (const { building, stair } of stairs.slice(1)) {
     const { papers } = await teller.ok<Schema<'PapersIssued'>>('POST', `${path}/papers/issue`, {
-      body: { building, handed: true },
+      body: { building, stair, handed: true },
     });
     serials.push(...papers.map(({ serial }) => serial));
   }

@@ -82,8 +82,8 @@ test('a teller checks two owners in person', async ({ browser, program }) => {
     await page.getByRole('button', { name: '开始投票' }).click();
     await seeTitle(page, /绿园物业/);
 
-    const { page: chair } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/roll/checks`);
-    await chair.getByRole('row', { name: '102' }).getByRole('button', { name: '撤销' }).click();
+    const { page: chair } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/roll/3-2-102`);
+    await chair.getByRole('button', { name: '撤销', exact: true }).click();
     await inspect(chair, 'check-revoke');
     await chair.getByRole('button', { name: '撤销核验' }).click();
     await chair.getByText('已撤销 1 次核验').waitFor();

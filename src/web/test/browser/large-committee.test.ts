@@ -103,13 +103,13 @@ test('a ballot with 17 seats and 25 candidates is printed, cast and counted', as
   });
 
   await test.step('the ballot is printed, and everybody else returns it', async () => {
-    const page = await openScreen(first, 'papers');
-    const printed = await printPapers(page, ['3栋'], async (count) => {
+    const page = await openScreen(first, 'homes');
+    const printed = await printPapers(page, undefined, async (count) => {
       await shoot(page, 'large-committee-printed');
       await expectBallotToFit(page, count);
     });
     await handOver(page, ['3栋2单元']);
-    papers = printed.slice(1);
+    papers = printed;
   });
 
   await test.step('two tellers count them', async () => {

@@ -49,13 +49,12 @@ const PHONE_VOTERS: readonly Owner[] = [
   { flat: '2-2-102', name: '罗小红' },
 ];
 const PAPER_FLATS = ['1-1-202', '1-1-302', '2-1-102', '2-1-302', '2-2-301', '2-2-302'];
-const PAPER_BUILDINGS = ['1栋', '2栋'];
 const PAPER_STAIRWELLS = ['1栋1单元', '2栋1单元', '2栋2单元'];
 const UNKNOWN_FLATS = ['2-1-201', '2-2-202'];
 const SLIP_COUNT = 21;
 
 /** One scan and two typed lines for each ballot, a print job for each building and a photo for each stairwell. */
-const PAPER_ACTIONS = 3 * PAPER_FLATS.length + PAPER_BUILDINGS.length + PAPER_STAIRWELLS.length;
+const PAPER_ACTIONS = 3 * PAPER_FLATS.length + 2 * PAPER_STAIRWELLS.length;
 /** The actions that grow with the community. Anything else counts as fixed. */
 const GROWING_ACTIONS = PAPER_ACTIONS + SLIP_COUNT + PHONE_VOTERS.length;
 
@@ -217,7 +216,7 @@ function shareKeys({ chair, first, second }: Election, folder: string): Promise<
 
 /** Delivers a slip to every known owner. Returns the phone voters' ballot links, by flat. */
 async function deliverSlips({ chair }: Election): Promise<Record<string, string>> {
-  await openTask(chair, 'deliveries');
+  await openTask(chair, 'homes?mark=undelivered');
   await chair.getByRole('button', { name: '打印通知单' }).click();
   await chair.getByRole('button', { name: /^打印 \d+ 户/ }).click();
   const slips = chair.locator('.printout article');
@@ -232,10 +231,11 @@ async function deliverSlips({ chair }: Election): Promise<Record<string, string>
   const serials = await known.locator('.serial').allInnerTexts();
   await printSheet(chair);
 
-  await goTo(chair, '投票', '通知单送达');
+  await pressButton(chair, '更多');
+  await pressButton(chair, '按存根登记送达');
   await chair.getByLabel('通知单编号').click();
   await enter(chair, serials);
-  await chair.getByText(`已送到 ${SLIP_COUNT} 张`).waitFor();
+  await chair.getByRole('link', { name: `已送通知单 ${SLIP_COUNT}` }).waitFor();
   return links;
 }
 
@@ -253,7 +253,7 @@ async function approvePhotos(election: Election): Promise<void> {
 }
 
 async function handOutPapers({ first }: Election): Promise<Paper[]> {
-  const printed = await printPapers(first, PAPER_BUILDINGS);
+  const printed = await printPapers(first, PAPER_STAIRWELLS);
   await handOver(first, PAPER_STAIRWELLS);
   return printed.filter(({ label }) => PAPER_FLATS.some((flat) => label.includes(spellFlat(flat))));
 }

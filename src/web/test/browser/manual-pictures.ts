@@ -237,7 +237,7 @@ test('takes pictures of the canvasser’s page', async () => {
   const page = await signIn('phone', /^三长/);
   await press(page, /还有 \d+ 户/);
   await saveScreenshot(page, 'phone-stair', '已送');
-  await page.locator('.door:not(.good)').first().click();
+  await page.locator('.door', { hasText: '要送通知单' }).first().click();
   await saveScreenshot(page, 'phone-door', '交给本人，已签存根');
   await saveInEnglish(page, 'phone-door');
 });
@@ -250,7 +250,7 @@ test('takes pictures of the staff console during voting', async () => {
   await captureScreen(chair, 'people', 'people', '邀请人员');
   await captureScreen(chair, `p/${poll}/notices`, 'notices', '全部公告，按先后次序');
   await captureScreen(chair, `p/${poll}/opening`, 'opening', '保管人做钥匙');
-  await captureScreen(chair, `p/${poll}/turnout`, 'turnout', '每天累计多少人');
+  await captureScreen(chair, `p/${poll}/homes`, 'homes', '只看在外地的');
 
   const teller = await signIn('laptop', /^计票人/);
   await captureScreen(teller, `p/${poll}/envelopes`, 'envelopes', '下一个信封');

@@ -33,17 +33,27 @@ async function openScreen(page: Page, path: string, tab: string): Promise<void> 
   else await openTab(page, tab);
 }
 
-/** `buildings` are named as on the screen, such as `1栋`. `inspect` runs while a building's ballots are shown. */
+/**
+ * Prints the ballots of some stairwells or flats, named as on the screen, or else of every home. `inspect` runs while
+ * each print job is shown.
+ */
 export async function printPapers(
   teller: Page,
-  buildings: readonly string[],
+  names: readonly string[] = ['全选'],
   inspect?: (count: number) => Promise<void>,
 ): Promise<Paper[]> {
-  await openScreen(teller, 'papers', '印发纸质选票');
+  await openScreen(teller, 'homes', '各户');
+  await teller.getByRole('checkbox', { name: '全选' }).waitFor();
+
+  // A paper-only poll starts with every home selected.
+  if (await teller.getByRole('link', { name: '还没送选票' }).isVisible()) await teller.locator('.selection').waitFor();
+  for (const name of names) await teller.getByRole('checkbox', { name, exact: true }).check();
+  await expect(teller.locator('.home-rows')).not.toHaveAttribute('aria-busy', 'true');
 
   const papers: Paper[] = [];
-  for (const building of buildings) {
-    await pressButton(teller, `印发 ${building}`);
+  const button = teller.getByRole('button', { name: /^打印 \d+ 张纸质选票/ });
+  do {
+    await button.click();
     await teller.locator('.serial').first().waitFor();
     const serials = await teller.locator('.serial').allInnerTexts();
     const areas = await teller.locator('.label ~ .mark span').allInnerTexts();
@@ -52,12 +62,13 @@ export async function printPapers(
       papers.push({ serial, area: areas[index]?.replace(/[^\d.]/g, '') ?? '', label: labels[index] ?? '' });
     await inspect?.(serials.length);
     await printSheet(teller);
-  }
+  } while (await button.isVisible());
   return papers;
 }
 
 /** Follows `printPapers`. `stairs` are named as on the screen, such as `1栋2单元`. */
 export async function handOver(teller: Page, stairs: readonly string[]): Promise<void> {
+  await openScreen(teller, 'papers', '纸质选票');
   for (const stair of stairs) {
     const group = teller.getByRole('group', { name: stair, exact: true });
     await teller.locator('.paper-row').first().waitFor();

@@ -135,7 +135,7 @@ async function receiveAfterSleep({ story, second }: Election, serial: string): P
 
 async function issuePapers({ story, first }: Election): Promise<Paper[]> {
   await story.reopenConsole(first);
-  const papers = await printPapers(first, ['3栋']);
+  const papers = await printPapers(first);
   await handOver(first, ['3栋2单元']);
   await first.getByText('提前交回的').waitFor();
   return papers;

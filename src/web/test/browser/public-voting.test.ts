@@ -133,7 +133,7 @@ test('the public page follows a poll from the first vote to the final result', a
       await page.getByRole('link', { name: /补领投票通知单/ }).waitFor();
     });
     await stage.chair.signIn();
-    expect((await stage.chair.ok('GET', `${stage.path}/voter-requests`)).items).toMatchObject([{ room, wants: 'slip', with_slip: false }]);
+    expect((await stage.chair.ok('GET', `${stage.path}/homes?mark=requested`)).items).toMatchObject([{ room, requests: [{ wants: 'slip', with_slip: false }] }]);
   });
 
   await test.step('tells an owner far away with an old number who does what, and the chair whom to call', async () => {
@@ -157,13 +157,12 @@ test('the public page follows a poll from the first vote to the final result', a
       expect(await text(page)).toContain(`寄回${HELPER.place}`);
       await shoot(page, 'request-away');
     });
-    const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/requests`);
+    const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/homes?mark=requested`);
+    await page.getByRole('button', { name: '答复申请' }).click();
     await page.getByRole('button', { name: '看电话' }).click();
     await page.getByRole('link', { name: '13900002468' }).waitFor();
     expect(await axeViolations(page)).toEqual([]);
     await shoot(page, 'request-away-desk');
-    await page.getByRole('listitem').filter({ hasText: '要邮寄纸质选票' }).getByRole('link', { name: '去办理' }).click();
-    await page.getByText('不用补通知单').waitFor();
     await page.getByText('用视频看身份证和房产证').waitFor();
     await close();
   });

@@ -97,14 +97,18 @@ test('staff fields are large enough that an iPhone does not zoom, and print prev
   const [teller] = await appointTellers(stage);
   const { page, close } = await sitDown(browser, program, teller, `/c/${stage.community}/p/${stage.poll}/papers`);
   await page.setViewportSize(PHONE);
-  const field = page.getByRole('textbox').first();
-  expect.soft(await field.evaluate((input) => getComputedStyle(input).fontSize)).toBe('16px');
 
   await page.getByRole('button', { name: '打印机测试页' }).click();
   await expectWholeSheet(page.locator('.sheet-paper .page'), 'test-page');
   await page.getByRole('button', { name: '关闭', exact: true }).click();
 
-  await page.getByRole('button', { name: /^印发/ }).click();
+  await page.getByRole('link', { name: '选户打印' }).click();
+  await page.getByRole('checkbox', { name: '全选' }).check();
+  await page.getByRole('button', { name: '加票箱' }).click();
+  const field = page.getByRole('textbox').first();
+  expect.soft(await field.evaluate((input) => getComputedStyle(input).fontSize)).toBe('16px');
+
+  await page.getByRole('button', { name: /^打印 \d+ 张/ }).click();
   await expectWholeSheet(page.locator('.sheet-paper body'), 'ballots');
   await close();
 });

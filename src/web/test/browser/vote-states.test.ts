@@ -121,8 +121,8 @@ test('the voting page follows a poll from before it opens until it is cancelled'
     await later.page.getByText('已申请纸质选票').waitFor();
     await later.context.close();
     await stage.chair.signIn();
-    const { items } = await stage.chair.ok<{ items: unknown[] }>('GET', `${stage.path}/voter-requests`);
-    expect(items).toMatchObject([{ wants: 'paper', with_slip: true }]);
+    const { items } = await stage.chair.ok<{ items: unknown[] }>('GET', `${stage.path}/homes?mark=requested`);
+    expect(items).toMatchObject([{ requests: [{ wants: 'paper', with_slip: true }] }]);
     await context.close();
   });
 

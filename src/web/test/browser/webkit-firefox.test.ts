@@ -133,14 +133,15 @@ for (const engine of [WEBKIT, FIREFOX]) {
       await voting.prepare();
       const [teller] = await appointTellers(stage);
 
-      await visitor.open(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}/papers`, LAPTOP);
+      await visitor.open(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}/homes`, LAPTOP);
       await visitor.fill('登录名', teller.login);
       await visitor.fill('密码', PASSWORD);
       await visitor.click(await visitor.find('button.main', '登录'));
 
       // A print dialog that the page opens itself would block the driver.
       await visitor.driver.executeScript('window.print = () => {}');
-      await visitor.click(await visitor.find('td button', '印发'));
+      await visitor.click(await visitor.find('thead input'));
+      await visitor.click(await visitor.find('.selection .main:enabled', '纸质选票'));
       await visitor.find('.sheet-paper');
 
       // Counting the boxes also catches a last row that falls off the paper. The first sheet is the sign-off list.

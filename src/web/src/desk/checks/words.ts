@@ -53,11 +53,7 @@ export const TEXTS = {
   declined: bilingual('没有通过，这个码已作废。', 'Declined. The code no longer works.'),
 
   list: bilingual('核验记录', 'ID checks'),
-  find: bilingual('房号或核验人', 'Flat or witness'),
-  flat: bilingual('房号', 'Flat'),
-  witness: bilingual('核验人', 'Checked by'),
-  state: bilingual('情况', 'Status'),
-  none: bilingual('没有核验记录。', 'No checks were found.'),
+  export: bilingual('导出核验记录', 'Export the ID checks'),
   revoke: bilingual('撤销', 'Revoke'),
   revokeCheck: bilingual('撤销核验', 'Revoke the check'),
   revokeEffect: bilingual(

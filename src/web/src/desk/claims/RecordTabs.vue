@@ -1,18 +1,26 @@
 <script setup lang="ts">
-/** Leads from the lists of registrations and ID checks to each other, and back to the queue. */
+/** Leads from the list of registrations back to the queue, and exports the ID checks. */
+import { useForm } from '../../base/form.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
 import { TEXTS as CHECK_TEXTS } from '../checks/words.ts';
+import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
-import { QUEUE_TEXTS, TEXTS } from './words.ts';
-import '../roll/roll.css';
+import { QUEUE_TEXTS } from './words.ts';
 
-defineProps<{ community: string }>();
+const { community } = defineProps<{ community: string }>();
+
+const { sending, problem, send } = useForm();
+const saveChecks = (): Promise<void> =>
+  send(() => saveSheet(`/api/v1/communities/${community}/identity-checks`, t(CHECK_TEXTS.list)));
 </script>
 
 <template>
-  <nav class="subtabs" :aria-label="t(QUEUE_TEXTS.findAndExport)">
+  <p class="back">
     <RouterLink :to="linkTo('claims', community)">← {{ t(QUEUE_TEXTS.heading) }}</RouterLink>
-    <RouterLink :to="linkTo('claims/all', community)">{{ t(TEXTS.list) }}</RouterLink>
-    <RouterLink :to="linkTo('roll/checks', community)">{{ t(CHECK_TEXTS.list) }}</RouterLink>
-  </nav>
+    <button type="button" class="small-button" :disabled="sending" @click="saveChecks">
+      {{ t(CHECK_TEXTS.export) }}
+    </button>
+  </p>
+  <FormProblem :problem="problem" />
 </template>

@@ -64,7 +64,7 @@ export const ENTRIES: readonly Entry[] = [
     name: bilingual('投票', 'Voting'),
     icon: Vote,
     group: VOTING_GROUP,
-    tabs: ['turnout', 'ticks', 'deliveries', 'requests', 'papers', 'envelopes', 'witness', 'mandates', 'opening'],
+    tabs: ['homes', 'turnout', 'papers', 'envelopes', 'witness', 'mandates', 'opening'],
     opens: { tab: 'opening', states: BEFORE_VOTING },
   },
   {
@@ -159,7 +159,7 @@ function findTab(path: string, view: Viewpoint): { path: string; name: Bilingual
 
   return {
     path,
-    name: path === 'deliveries' && poll?.isPaperOnly ? bilingual('选票送达', 'Deliver ballots') : screen.name,
+    name: screen.name,
     to: linkTo(path, screen.of === 'service' ? '' : community, screen.of === 'poll' ? poll?.id : ''),
   };
 }

@@ -13,7 +13,6 @@ export interface ShownPoll {
   readonly decided_nothing: boolean | undefined;
   /** Whether the poll includes an election. Undefined until its details have loaded. */
   readonly elects: boolean | undefined;
-  readonly isPaperOnly: boolean | undefined;
   readonly hasSignedBallots: boolean;
 }
 
@@ -49,7 +48,6 @@ export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
         title: poll.title,
         state: poll.state,
         decided_nothing: poll.decided_nothing,
-        isPaperOnly: loaded?.paper_only,
         hasSignedBallots: poll.ballot === 'signed',
         elects: loaded?.items.some(({ type }) => type === 'committee'),
       }

@@ -6,7 +6,6 @@ interface MenuPoll {
   readonly state: string;
   /** Whether the poll includes an election. Undefined until its details have loaded. */
   readonly elects?: boolean | undefined;
-  readonly isPaperOnly?: boolean | undefined;
 }
 
 export interface Situation {
@@ -27,8 +26,7 @@ const SHOWN_FROM: Readonly<Record<string, string>> = {
   objections: 'roll_published',
   witness: 'roll_published',
   staff: 'announced',
-  deliveries: 'announced',
-  requests: 'announced',
+  homes: 'announced',
   papers: 'announced',
   envelopes: 'announced',
   mandates: 'announced',
@@ -42,11 +40,10 @@ const SHOWN_FROM: Readonly<Record<string, string>> = {
 /** The states in which a teller has work on each tab. A tab with a task is shown regardless. */
 const TELLER_STATES: Readonly<Record<string, readonly string[]>> = {
   papers: ['announced', 'open'],
-  requests: ['announced', 'open'],
   mandates: ['announced', 'open'],
   // After voting, the count screen includes the envelope desk.
   envelopes: ['open'],
-  deliveries: ['announced', 'open'],
+  homes: ['announced', 'open'],
   turnout: ['open'],
   opening: [],
 };
@@ -66,9 +63,6 @@ export function isTabRelevant(
   if (isTeller && poll && TELLER_STATES[path]?.includes(poll.state) === false) return false;
 
   switch (path) {
-    case 'deliveries':
-      // Tellers record the hand-out of paper ballots where they print them.
-      return !(isTeller && poll?.isPaperOnly);
     case 'envelopes':
       // The chair only stands in for a teller, and gets here from the count screen.
       return roles.includes('teller');
@@ -78,15 +72,11 @@ export function isTabRelevant(
     case 'heirs':
       // These are rarely needed, so only tasks and the tellers' screens lead to them.
       return false;
-    case 'ticks':
-      // Only a poll with boxes needs this, and its turnout links here.
-      return false;
     case 'candidates':
       return poll?.elects !== false;
     case 'messages':
       return !lacksSms;
     case 'witness':
-    case 'requests':
       return !lacksPublicAddress;
     case 'meetings':
       return !lacksCommittee;

@@ -38,11 +38,11 @@ const choices = computed(() => {
 /** Searches the poll's locked voter list, because the community's roll may number its voters differently. */
 async function search(q: string): Promise<ListedVoter[]> {
   const { items } = await read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list', {
+    api.GET('/api/v1/communities/{community}/polls/{poll}/homes', {
       params: { path: { community, poll }, query: { q, limit: 2 } },
     }),
   );
-  return items.map(({ number, address, name }) => ({ number, words: `${t(room(address))} ${name}` }));
+  return items.map((home) => ({ number: home.number, words: `${t(room(home))} ${home.name}` }));
 }
 </script>
 

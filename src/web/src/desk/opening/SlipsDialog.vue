@@ -10,6 +10,7 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
+import { isSameStairwell, readAll } from '../homes/homes.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import SheetView from '../parts/SheetView.vue';
@@ -49,10 +50,8 @@ const undeliveredHomes = useQuery(async () => {
   const chosen = chosenStair.value;
   if (!chosen) return [];
 
-  const { doors } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params }));
-  return doors.filter(
-    ({ building, stair, state }) => building === chosen.building && stair === chosen.stair && state === 'waiting',
-  );
+  const homes = await readAll(params.path, chosen.building ? { building: chosen.building } : {});
+  return homes.filter((home) => isSameStairwell(home, chosen) && home.delivery === 'waiting');
 });
 watch(chosenName, () => {
   chosenNumbers.value = [];

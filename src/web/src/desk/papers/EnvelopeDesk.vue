@@ -5,7 +5,7 @@ import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { closeOf } from '../timeline/dates.ts';
-import UnmatchedTicks from '../voting/ticks/UnmatchedTicks.vue';
+import UnmatchedTicks from './UnmatchedTicks.vue';
 import BalancePart from './BalancePart.vue';
 import BoxesPart from './BoxesPart.vue';
 import type { PaperOverview } from './papers.ts';

@@ -12,17 +12,13 @@ import StairHandOut from './StairHandOut.vue';
 import { HAND_OUT } from './words.ts';
 
 const { path, issuedCount } = defineProps<{ path: PollPath; issuedCount: number; isInTime: boolean }>();
-const emit = defineEmits<{ loaded: [printedBuildings: string[]]; changed: [] }>();
+const emit = defineEmits<{ changed: [] }>();
 
 const id = useId();
 const building = ref<string>();
-const handOuts = useQuery(async () => {
+const handOuts = useQuery(() => {
   const query = building.value === undefined ? {} : { building: building.value };
-  const loaded = await read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/papers/hand-outs', { params: { path, query } }),
-  );
-  emit('loaded', loaded.buildings);
-  return loaded;
+  return read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/hand-outs', { params: { path, query } }));
 });
 watch([building, () => issuedCount], () => handOuts.again());
 

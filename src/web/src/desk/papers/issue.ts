@@ -1,6 +1,7 @@
 /** Issues paper ballots, creating their serials as they are needed. */
 import { asRefused, type Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
+import { readWhole } from '../whole.ts';
 import type { PaperOverview, PollPath } from './papers.ts';
 
 /** The maximum number of serials that the service creates per request. */
@@ -20,7 +21,7 @@ async function addStock(path: PollPath, needed: number): Promise<void> {
   await api.POST('/api/v1/communities/{community}/polls/{poll}/papers', { params, body: { count } });
 }
 
-/** Returns the new ballots, or none if all `voterCount` voters have one already. */
+/** Returns the new ballots. */
 export async function issuePapers(
   path: PollPath,
   body: Schema<'NewIssue'>,
@@ -35,17 +36,38 @@ export async function issuePapers(
       );
       return papers;
     } catch (reason) {
-      const { code } = asRefused(reason);
-      if (code === 'papers_complete') return [];
-      if (code !== 'papers_out') throw reason;
+      if (asRefused(reason).code !== 'papers_out') throw reason;
     }
 
     await addStock(path, voterCount);
   }
 }
 
-/** Returns the printable ballots. A building's ballots come with a signature list for each stairwell. */
+/** Issues a ballot to each of these voters who has none, so that printing can be repeated. */
+export async function issueMissingPapers(path: PollPath, numbers: number[], boxNames: string[]): Promise<void> {
+  const issueTo = (wanted: number[]): Promise<unknown> =>
+    issuePapers(path, { voters: wanted.map((number) => ({ number })), box_names: boxNames }, wanted.length);
+
+  try {
+    await issueTo(numbers);
+  } catch (reason) {
+    if (asRefused(reason).code !== 'paper_issued') throw reason;
+
+    const papers = await readWhole((cursor) =>
+      read(
+        api.GET('/api/v1/communities/{community}/polls/{poll}/papers/list', {
+          params: { path, query: { limit: 200, ...(cursor && { cursor }) } },
+        }),
+      ),
+    );
+    const holders = new Set(papers.map(({ number }) => number));
+    const missing = numbers.filter((number) => !holders.has(number));
+    if (missing.length > 0) await issueTo(missing);
+  }
+}
+
+/** Returns the printable ballots. Several ballots come with a signature list for each stairwell. */
 export function readBallots(path: PollPath, body: Schema<'VotersAsked'>): Promise<string> {
-  const params = { path, query: { lists: body.number === undefined } };
+  const params = { path, query: { lists: (body.numbers?.length ?? 0) > 1 } };
   return read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' }));
 }

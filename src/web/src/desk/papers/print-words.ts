@@ -14,14 +14,22 @@ export const ONE_SIDE = {
 
 export const PRINT_TEXTS = {
   oneSide: orIfSigned(ONE_SIDE.secret, ONE_SIDE.signed),
+  ballots: bilingual('纸质选票', 'Paper ballots'),
+  boxes: bilingual('票箱：', 'Ballot boxes: '),
+  boxNames: bilingual('票箱放在哪里', 'Ballot box locations'),
+  boxNamesHint: bilingual(
+    '会印在票上，印了就不能改。有几个票箱写几个，用顿号或逗号隔开。',
+    'These are printed on the ballots and cannot be changed afterwards. Separate the boxes with commas.',
+  ),
+  boxNeeded: bilingual('请至少写一个票箱', 'Name at least one box'),
   how: orIfSigned(
     bilingual(
-      '每个单元附一张签收表。把票上方带二维码的一条剪下，贴在信封上，和票一起送去。请由同一位计票人印票、登记送达，另一位收信封。再印一次，编号不变；只给一户的，到“名册”里点那一户。',
-      'Each stairwell gets a signature list. Cut off the stub with the QR code and glue it to the voter’s envelope. One teller should print and record the hand-out, so that the other can receive the envelopes. Reprints keep their serials. For a single voter, open their flat in the roll.',
+      '每个单元附一张签收表。把票上方带二维码的一条剪下，贴在信封上，和票一起送去。请由同一位计票人印票、登记送达，另一位收信封。再印一次，编号不变。',
+      'Each stairwell gets a signature list. Cut off the stub with the QR code and glue it to the voter’s envelope. One teller should print and record the hand-out, so that the other can receive the envelopes. Reprints keep their serials.',
     ),
     bilingual(
-      '每个单元附一张签收表。票上印有房号，请对号送到各户，提醒业主在票上签名。请由同一位计票人印票、登记送达，另一位收票。再印一次，编号不变；只给一户的，到“名册”里点那一户。',
-      'Each stairwell gets a signature list. Deliver each ballot to the flat that it names, and remind the owner to sign it. One teller should print and record the hand-out, so that the other can receive the ballots. Reprints keep their serials. For a single voter, open their flat in the roll.',
+      '每个单元附一张签收表。票上印有房号，请对号送到各户，提醒业主在票上签名。请由同一位计票人印票、登记送达，另一位收票。再印一次，编号不变。',
+      'Each stairwell gets a signature list. Deliver each ballot to the flat that it names, and remind the owner to sign it. One teller should print and record the hand-out, so that the other can receive the ballots. Reprints keep their serials.',
     ),
   ),
 } satisfies Record<string, Bilingual>;

@@ -6,7 +6,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'papers',
     of: 'poll',
-    name: bilingual('印发纸质选票', 'Print paper ballots'),
+    name: bilingual('纸质选票', 'Paper ballots'),
     roles: ['teller'],
     load: () => import('./PrintScreen.vue'),
   },

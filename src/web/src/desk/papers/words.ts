@@ -56,31 +56,19 @@ export const TEXTS = {
   ),
   forTellers: bilingual('这一步由计票人来做。', 'Only tellers can do this.'),
 
-  print: bilingual('印发纸质选票', 'Print paper ballots'),
+  print: bilingual('纸质选票', 'Paper ballots'),
   printWhen: bilingual(
     '从名册锁定到投票截止，可以印发纸质选票。',
     'You can print paper ballots once the voter list is locked and until voting ends.',
   ),
-  printHeading: bilingual('一、按楼印票', '1. Print the ballots by building'),
-  boxNames: bilingual('票箱放在哪里', 'Ballot box locations'),
-  boxNamesHint: bilingual(
-    '会印在票上，印了就不能改。有几个票箱写几个，用顿号或逗号隔开。',
-    'These are printed on the ballots and cannot be changed afterwards. Separate the boxes with commas.',
-  ),
-  moreBoxes: bilingual('印下一栋时再加的票箱（可以不填）', 'Boxes to add with the next building (optional)'),
-  boxNeeded: bilingual('请至少写一个票箱', 'Name at least one box'),
-  namedBoxes: bilingual('票箱：', 'Ballot boxes: '),
-  building: bilingual('楼栋', 'Building'),
-  hasPapers: bilingual('这栋发过票', 'has issued ballots'),
-  voters: bilingual('户数', 'Voters'),
-  printBuilding: bilingual('印发', 'Issue and print'),
+  printHeading: bilingual('一、印票', '1. Print the ballots'),
+  chooseHomes: bilingual('到“各户”选户打印', 'Choose the homes to print'),
   all: bilingual('每一张票', 'All paper ballots'),
   search: bilingual('房号或编号', 'Flat or serial'),
   serial: bilingual('编号', 'Serial'),
   room: bilingual('房号', 'Flat'),
   state: bilingual('情况', 'Status'),
   again: bilingual('重印这一张', 'Print again'),
-  ballots: bilingual('纸质选票', 'Paper ballots'),
 
   desk: orIfSigned(bilingual('收票台', 'Envelope desk'), bilingual('收票台', 'Ballot desk')),
   deskWhen: orIfSigned(
@@ -527,4 +515,27 @@ export const PROGRESS = {
   answer: bilingual('看看有没有异议要答复', 'Check for unanswered objections'),
   post: bilingual('看看有没有公告要张贴', 'See whether a notice is due'),
   replace: bilingual('计票人来不了：另外指定一位', 'Replace a teller who cannot attend'),
+};
+
+export const UNMATCHED = {
+  enterLast: bilingual(
+    '票箱旁的名单上还有没录入的勾？请在清点票箱以前录入。',
+    'Enter any remaining ticks before you open a box.',
+  ),
+  toHomes: bilingual('记已投箱', 'Mark homes'),
+  heading: (flats: number): Bilingual =>
+    orIfSigned(
+      bilingual(`有 ${flats} 户打了勾，却没有信封`, `Ticked flats without an envelope: ${flats}`),
+      bilingual(`有 ${flats} 户打了勾，却没有票`, `Ticked flats without a ballot: ${flats}`),
+    ),
+  how: orIfSigned(
+    bilingual(
+      '登记开箱以前，请再看看箱底、地上，有没有两个信封粘在一起。找到了，先更正这个票箱的信封数，再扫码。找不到也可以继续：可能是勾错了，结果里只写明户数。',
+      'Before you record the opening, look in and around the boxes, and for envelopes that stick together. If you find one, correct its box’s number of envelopes and scan it. Otherwise carry on. The tick may be a mistake, and the result states only how many there were.',
+    ),
+    bilingual(
+      '登记开箱以前，请再看看箱底、地上，有没有两张票粘在一起。找到了，先更正这个票箱的票数，再扫码。找不到也可以继续：可能是勾错了，结果里只写明户数。',
+      'Before you record the opening, look in and around the boxes, and for ballots that stick together. If you find one, correct its box’s number of ballots and scan it. Otherwise carry on. The tick may be a mistake, and the result states only how many there were.',
+    ),
+  ),
 };

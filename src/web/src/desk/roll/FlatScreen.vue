@@ -6,6 +6,7 @@ import { area, building, room } from '../../base/figures.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import ChecksPart from '../checks/ChecksPart.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { Role } from '../screen.ts';
@@ -88,6 +89,12 @@ const hasRole = (...wanted: readonly Role[]): boolean => wanted.some((role) => r
           :voter="card.voter"
         />
         <ClaimsPart v-if="card.claims" :community="community" :claims="card.claims" />
+        <ChecksPart
+          v-if="hasRole('chair', 'member', 'supervisor')"
+          :community="community"
+          :flats="[card.unit, ...(card.voter?.units ?? [])]"
+          :may-revoke="hasRole('chair', 'supervisor')"
+        />
       </div>
       <CorrectPart
         v-if="hasRole('chair', 'member')"

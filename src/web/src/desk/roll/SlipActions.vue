@@ -25,8 +25,6 @@ const { community, poll, slip } = defineProps<{
   community: string;
   poll: Schema<'VoterInPoll'>;
   slip: Slip;
-  /** Whether the owner has asked for a paper ballot, in which case replacing the slip is a secondary action. */
-  wantsPaper?: boolean;
 }>();
 /** Whether an independent authority generates the credentials and prints the slips. */
 const byAuthority = poll.made_by === 'authority';
@@ -148,7 +146,7 @@ const recordHandOver = (serial: string): Promise<void> =>
   <ProblemNote v-if="problem" :problem="problem" @again="print" />
   <div class="actions">
     <button v-if="sheet" type="button" class="button main" @click="print">{{ t(FLAT_TEXTS.print) }}</button>
-    <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="openAction = 'replace'">
+    <button type="button" class="button" :class="{ main: !sheet }" @click="openAction = 'replace'">
       {{ t(FLAT_TEXTS.replace) }}
     </button>
     <button v-if="!byAuthority && sendsNotices()" type="button" class="button" @click="openAction = 'send'">

@@ -18,14 +18,6 @@ export const SCREENS: readonly Screen[] = [
     load: () => import('./VotersScreen.vue'),
   },
   {
-    path: 'roll/checks',
-    of: 'community',
-    below: 'claims',
-    name: bilingual('核验记录', 'ID checks'),
-    roles: ['chair', 'member', 'supervisor'],
-    load: () => import('../checks/ChecksScreen.vue'),
-  },
-  {
     path: 'roll/check-owner',
     of: 'community',
     name: bilingual('名册：核验业主', 'Roll: check an owner'),

@@ -8,10 +8,10 @@ import { service } from '../../base/service.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import type { Role } from '../screen.ts';
 import { formatResponsibleRoles } from '../today/words.ts';
-import { findCertainty, includeBoxes, isUnknown } from '../voting/estimate.ts';
+import { findCertainty, includeBoxes } from '../voting/estimate.ts';
 import { describeGap } from '../../public/turnout/quorum.ts';
 import { subtract } from '../voting/gap.ts';
-import { ESTIMATE } from '../voting/ticks/words.ts';
+import { ESTIMATE } from '../voting/words.ts';
 import type { Task } from '../work.ts';
 import { withShortDays } from './dates.ts';
 import type { Progress } from './progress.ts';
@@ -132,9 +132,6 @@ function describeVoting(voting: Schema<'VotingNow'> | undefined, roles: readonly
       links: [{ name: NEXT.toEnvelopes, path: 'envelopes' }],
     };
   }
-
-  if (isUnknown(voting))
-    return { heading: ESTIMATE.unknown, lines: [NEXT.orInvalid], links: [TO_TURNOUT], isWait: true };
 
   const gap = subtract(voting.needed, includeBoxes(voting).took_part);
   if (gap.people + gap.area === 0) {

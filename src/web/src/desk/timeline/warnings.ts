@@ -16,7 +16,7 @@ export const WARNING_PLACES: Readonly<Record<string, string>> = {
   single_trustee: 'opening',
   no_spare_trustee: 'opening',
   candidate_trustee: 'opening',
-  undelivered: 'deliveries',
+  undelivered: 'homes?mark=undelivered',
   officers_missing: 'filing',
 };
 

@@ -8,7 +8,7 @@ import { computed, defineAsyncComponent } from 'vue';
 import { people } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { useQuery, type Schema } from '../../base/query.ts';
+import { asRefused, useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
@@ -19,7 +19,7 @@ import NextCard from '../timeline/NextCard.vue';
 import { isCounted, readProgress } from '../timeline/progress.ts';
 import TimelineStrip from '../timeline/TimelineStrip.vue';
 import { TEXTS as TIMELINE } from '../timeline/words.ts';
-import { includeBoxes, isUnknown } from '../voting/estimate.ts';
+import { includeBoxes } from '../voting/estimate.ts';
 import { rankStairs, subtract } from '../voting/gap.ts';
 import { readTurnout } from '../voting/stairs.ts';
 import { nameStair } from '../words.ts';
@@ -36,11 +36,20 @@ const { communityWork, poll } = defineProps<{ communityWork: Schema<'CommunityWo
 // The other screens must continue with the poll that the top bar names here.
 if (communityWork.polls.length > 1) choosePlace(communityWork.community, poll.poll);
 
+async function readVisibleStairs(): Promise<Schema<'OfStair'>[]> {
+  try {
+    return (await readTurnout(communityWork.community, poll.poll)).stairs;
+  } catch (reason) {
+    if (asRefused(reason).code === 'participation_hidden') return [];
+    throw reason;
+  }
+}
+
 const pollQuery = useQuery(async () => {
   const progress = await readProgress(communityWork.community, poll.poll);
   const { voting, state } = progress.timeline;
-  const showsStairs = voting && !isUnknown(voting) && mayOpen('turnout', rolesIn(communityWork));
-  const stairs = showsStairs ? (await readTurnout(communityWork.community, poll.poll)).stairs : [];
+  const showsStairs = voting && mayOpen('turnout', rolesIn(communityWork));
+  const stairs = showsStairs ? await readVisibleStairs() : [];
   return { progress, stairs, counted: isCounted(state) ? await readResult(poll.poll) : undefined };
 });
 const refresh = (): Promise<unknown> => Promise.all([pollQuery.again(), loadWork()]);

@@ -3,11 +3,10 @@
 import ShareMeter from '../../base/parts/ShareMeter.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { listSides, twoThirds } from '../../public/turnout/quorum.ts';
+import { twoThirds } from '../../public/turnout/quorum.ts';
 import { linkTo } from '../link.ts';
 import { PURPOSES } from '../lists/words.ts';
-import { findCertainty, includeBoxes, isUnknown } from '../voting/estimate.ts';
-import { ESTIMATE } from '../voting/ticks/words.ts';
+import { listStaffSides } from '../voting/estimate.ts';
 import { listed } from '../words.ts';
 
 const { polls, lists, meetings } = defineProps<{
@@ -37,16 +36,12 @@ const summarize = () =>
           <b class="grow" lang="zh-CN">{{ poll.title }}</b>
           <span class="tag" :class="{ good: poll.turnout }">{{ t(poll.tag) }}</span>
         </p>
-        <small v-if="poll.turnout && isUnknown(poll.turnout)">{{ t(ESTIMATE.unknown) }}</small>
-        <div v-else-if="poll.turnout" class="bars">
+        <div v-if="poll.turnout" class="bars">
           <template
-            v-for="{ name, part, whole, gap, isEnough } in listSides(
-              includeBoxes(poll.turnout),
-              findCertainty(poll.turnout),
-            )"
+            v-for="{ name, recorded, part, whole, gap, isEnough } in listStaffSides(poll.turnout)"
             :key="name.en"
           >
-            {{ t(name) }}<ShareMeter :part="part" :whole="whole" :needed="twoThirds(whole)" />
+            {{ t(name) }}<ShareMeter :part="recorded" :most="part" :whole="whole" :needed="twoThirds(whole)" />
             <b :class="isEnough ? 'is-good' : 'is-warn'">{{ t(gap) }}</b>
           </template>
         </div>

@@ -2,12 +2,10 @@
 /** The card beside the next step. Depending on the stage, it shows the agenda, the turnout or the count's progress. */
 import { computed } from 'vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import { listSides } from '../../public/turnout/quorum.ts';
 import StageList from '../parts/StageList.vue';
 import type { Progress } from '../timeline/progress.ts';
-import { findCertainty, includeBoxes, isUnknown, type RecordedTurnout } from '../voting/estimate.ts';
-import EstimateNote from '../voting/ticks/EstimateNote.vue';
-import { ESTIMATE } from '../voting/ticks/words.ts';
+import { listStaffSides, type RecordedTurnout } from '../voting/estimate.ts';
+import { describeBoxes, describeRecorded } from '../voting/words.ts';
 import ShareGauge from './ShareGauge.vue';
 import { TEXTS } from './words.ts';
 
@@ -41,22 +39,14 @@ const stages = computed(() => {
   <section v-if="turnout" class="card">
     <header>
       <h2>{{ t(TEXTS.turnout) }}</h2>
-      <span v-if="turnout.estimate && !isUnknown(turnout)" class="tag estimate-tag">{{ t(ESTIMATE.label) }}</span>
       <p>{{ t(TEXTS.bothNeeded) }}</p>
     </header>
-    <div v-if="!isUnknown(turnout)" class="gauges">
-      <ShareGauge
-        v-for="side in listSides(includeBoxes(turnout), findCertainty(turnout))"
-        :key="side.name.en"
-        :side="side"
-      />
+    <div class="gauges">
+      <ShareGauge v-for="side in listStaffSides(turnout)" :key="side.name.en" :side="side" />
     </div>
-    <EstimateNote
-      v-if="turnout.estimate"
-      :community="progress.poll.community"
-      :poll="progress.poll.id"
-      :estimate="turnout.estimate"
-    />
+    <p v-if="turnout.estimate" class="soft small">
+      {{ t(describeRecorded(turnout.took_part.people)) }}{{ t(describeBoxes(turnout.estimate)) }}
+    </p>
   </section>
   <section v-else-if="stages" class="card">
     <header><h2>{{ t(TEXTS.count) }}</h2></header>

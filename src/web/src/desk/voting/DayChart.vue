@@ -8,17 +8,16 @@ import { twoThirds } from '../../public/turnout/quorum.ts';
 import { omitYear } from '../calendar.ts';
 import { dayOfMonth, nameDay } from '../timeline/dates.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
-import { countPaceDays, forecastTotals, type Day } from './days.ts';
-import { ESTIMATE } from './ticks/words.ts';
-import { CHART, describeForecast, neededEachDay } from './words.ts';
+import { forecastTotals, PACE_DAYS, type Day } from './days.ts';
+import { CHART, describeForecast, ESTIMATE, neededEachDay } from './words.ts';
 
-const { days, entitled, today, caughtUpOn } = defineProps<{
+const { days, entitled, today, hasTicks } = defineProps<{
   days: readonly Day[];
   entitled: number;
   /** Set only while voting is open. */
   today: number | undefined;
-  /** Set if the totals include ticks from the ballot boxes. */
-  caughtUpOn: number | undefined;
+  /** Whether the totals include homes that were seen at a box. */
+  hasTicks?: boolean;
 }>();
 
 const needed = computed(() => twoThirds(entitled));
@@ -27,9 +26,8 @@ const daysSoFar = computed(() =>
 );
 const missing = computed(() => needed.value - (daysSoFar.value[daysSoFar.value.length - 1]?.total ?? 0));
 
-const paceDays = computed(() => countPaceDays(days, caughtUpOn));
-/** The forecast is shown only until the quorum is reached. */
-const forecast = computed(() => (missing.value > 0 ? forecastTotals(days, entitled, paceDays.value) : []));
+/** Staff enter several days' ticks at once, which would make the pace look too fast. */
+const forecast = computed(() => (missing.value > 0 && !hasTicks ? forecastTotals(days, entitled) : []));
 const forecastAt = (index: number): number | undefined => forecast.value[index - daysSoFar.value.length];
 const finalForecast = computed(() => forecastAt(days.length - 1));
 
@@ -74,7 +72,7 @@ function labelOf(day: number, index: number): Bilingual {
   <section class="card day-card">
     <header>
       <h2>{{ t(CHART.heading) }}</h2>
-      <span v-if="caughtUpOn !== undefined" class="tag">{{ t(ESTIMATE.label) }}</span>
+      <span v-if="hasTicks" class="tag">{{ t(ESTIMATE.label) }}</span>
       <p class="end" aria-hidden="true">
         <span class="legend">
           <b class="added" />{{ t(CHART.added) }}
@@ -116,9 +114,9 @@ function labelOf(day: number, index: number): Bilingual {
       </div>
     </div>
     <p v-if="finalForecast !== undefined" class="soft small">
-      {{ t(describeForecast(paceDays, finalForecast, needed - finalForecast)) }}
+      {{ t(describeForecast(PACE_DAYS, finalForecast, needed - finalForecast)) }}
     </p>
-    <p v-else-if="caughtUpOn !== undefined" class="soft small">{{ t(ESTIMATE.byEntryDay) }}</p>
+    <p v-else-if="hasTicks" class="soft small">{{ t(ESTIMATE.byEntryDay) }}</p>
     <div class="unseen">
       <table>
         <caption>

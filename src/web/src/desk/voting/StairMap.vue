@@ -67,14 +67,11 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
             :class="[heatClass(cell), { picked: isPriority(cell) }]"
             :title="t(labelled(nameStair(cell), people(cell.open.people)))"
           >
-            {{ cell.open.people }}{{ cell.awaits_ticks ? '?' : '' }}<small v-if="stairs.length <= MAX_LARGE_CELLS && cell.stair">{{ t(formatStairwell(cell.stair)) }}</small>
+            {{ cell.open.people }}<small v-if="stairs.length <= MAX_LARGE_CELLS && cell.stair">{{ t(formatStairwell(cell.stair)) }}</small>
           </span>
         </div>
       </div>
     </div>
-    <p class="soft small">
-      {{ t(summary) }}
-      <template v-if="stairs.some((stair) => stair.awaits_ticks)">{{ t(MAP.awaited) }}</template>
-    </p>
+    <p class="soft small">{{ t(summary) }}</p>
   </section>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows daily turnout, the shortfall and the stairwells to visit. The chair can send reminders or extend voting. */
-import { CalendarPlus, DoorOpen, Download, MessageSquareText, RefreshCw, Table2 } from 'lucide';
+import { CalendarPlus, DoorOpen, Download, RefreshCw, Table2 } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute } from 'vue-router';
 import { area } from '../../base/figures.ts';
@@ -20,24 +20,21 @@ import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
-import { closeOf, dayAt, dayFrom, lastDayBefore } from '../timeline/dates.ts';
+import { closeOf, dayAt, lastDayBefore } from '../timeline/dates.ts';
 import { writePollPost } from '../timeline/post.ts';
 import { readProgress } from '../timeline/progress.ts';
 import { DESK_TEXTS, nameStair } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import DayChart from './DayChart.vue';
 import { listDays } from './days.ts';
-import { findCertainty, includeBoxes, isUnknown } from './estimate.ts';
+import { findCertainty, includeBoxes } from './estimate.ts';
 import ExtendDialog from './ExtendDialog.vue';
-import FirstStairs from './FirstStairs.vue';
 import { rankStairs, subtract, withOutstandingVotes, type OpenStair } from './gap.ts';
 import RemindDialog from './RemindDialog.vue';
 import StairMap from './StairMap.vue';
 import { readTurnout } from './stairs.ts';
-import EstimateNote from './ticks/EstimateNote.vue';
-import { ESTIMATE } from './ticks/words.ts';
 import './voting.css';
-import { endsAt, requestedReminders, TEXTS } from './words.ts';
+import { describeBoxes, endsAt, ESTIMATE, requestedReminders, TEXTS } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
@@ -66,7 +63,6 @@ const turnoutQuery = useQuery(async () => {
     progress,
     turnout,
     estimate,
-    caughtUpOn: byDay.caught_up_on ? dayFrom(byDay.caught_up_on) : undefined,
     closes,
     days,
     entitled: byDay.entitled,
@@ -93,7 +89,6 @@ const save = (): Promise<void> =>
 const isExtending = ref('extend' in useRoute().query);
 /** The stairwell whose reminder dialog is open. */
 const stairToRemind = shallowRef<OpenStair>();
-const topPriorityStair = computed(() => turnoutQuery.value?.ranked.find(({ open }) => open.people > 0));
 
 function lastReminder({ building, stair }: OpenStair): string {
   const last = turnoutQuery.value?.reminders.stairs
@@ -133,39 +128,30 @@ async function refresh(): Promise<void> {
       </PageActions>
       <FormProblem :problem="problem" />
       <p v-if="seesOnlyOwnBuildings" class="panel">{{ t(isOpen ? TEXTS.ownBuildingsButGap : TEXTS.ownBuildings) }}</p>
-      <section v-if="value.estimate && isUnknown(value)" class="card">
-        <EstimateNote :community="community" :poll="poll" :estimate="value.estimate" is-alone />
-      </section>
-      <div v-else class="grid turnout">
+      <div class="grid turnout">
         <DayChart
           :days="value.days"
           :entitled="value.entitled.people"
           :today="isOpen ? dayAt(serviceNow()) : undefined"
-          :caught-up-on="value.caughtUpOn"
+          :has-ticks="Boolean(value.estimate?.ticked)"
         />
         <section class="card gap-card">
           <header>
             <h2>{{ t(isOpen ? TEXTS.gap : TEXTS.tookPart) }}</h2>
-            <span v-if="value.estimate" class="tag">{{ t(ESTIMATE.label) }}</span>
+            <span v-if="value.estimate?.ticked" class="tag">{{ t(ESTIMATE.label) }}</span>
             <p v-if="value.closes" class="end">{{ t(endsAt(deadline(value.closes))) }}</p>
           </header>
           <ShareBars :sides="listSides(value.turnout, findCertainty(value))" />
-          <EstimateNote v-if="value.estimate" :community="community" :poll="poll" :estimate="value.estimate" />
-        </section>
-        <StairMap :stairs="value.stairs" :first="value.ranked.slice(0, value.enough)" />
-        <FirstStairs :ranked="value.ranked" :enough="value.enough">
-          <template v-if="isOpen && topPriorityStair">
-            <RouterLink class="button main" :to="linkTo('deliveries', community, poll)">
+          <p v-if="value.estimate" class="soft small">{{ t(describeBoxes(value.estimate)) }}</p>
+          <p v-if="isOpen">
+            <RouterLink class="button main" :to="linkTo('homes?state=open', community, poll)">
               <AppIcon :icon="DoorOpen" />{{ t(TEXTS.visit) }}
             </RouterLink>
-            <button v-if="isChair && hasSms()" type="button" class="button" @click="stairToRemind = topPriorityStair">
-              <AppIcon :icon="MessageSquareText" />{{ t(TEXTS.remind) }}
-            </button>
-          </template>
-        </FirstStairs>
+          </p>
+        </section>
+        <StairMap :stairs="value.stairs" :first="value.ranked.slice(0, value.enough)" />
       </div>
       <FoldPart
-        v-if="!isUnknown(value)"
         :icon="Table2"
         :title="t(TEXTS.byStair)"
         :hint="value.reminders.requested > 0 ? t(requestedReminders(value.reminders.requested)) : undefined"

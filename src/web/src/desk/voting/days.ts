@@ -29,28 +29,21 @@ export function listDays(days: readonly Schema<'TurnoutDay'>[], last: number | u
 }
 
 /** The number of full days on which the forecast is based. */
-const PACE_DAYS = 3;
-
-/** Until `caughtUpOn`, staff were entering ticks from earlier days, which would make the pace look too fast. */
-export function countPaceDays(days: readonly Day[], caughtUpOn: number | undefined): number {
-  const today = days.filter(({ total }) => total !== undefined).pop()?.day;
-  if (today === undefined || caughtUpOn === undefined) return PACE_DAYS;
-  return Math.max(0, Math.min(PACE_DAYS, today - 1 - caughtUpOn));
-}
+export const PACE_DAYS = 3;
 
 /**
  * Forecasts cumulative turnout for each remaining day from the recent pace. Returns an empty list until there is
  * enough data. The first day is excluded because its turnout is unusually high.
  */
-export function forecastTotals(days: readonly Day[], entitled: number, paceDays = PACE_DAYS): number[] {
+export function forecastTotals(days: readonly Day[], entitled: number): number[] {
   const totals = days.flatMap(({ total }) => total ?? []);
   const now = totals[totals.length - 1];
   const yesterday = totals[totals.length - 2];
-  const earlier = totals[totals.length - 2 - paceDays];
-  if (paceDays === 0 || now === undefined || yesterday === undefined || earlier === undefined) return [];
+  const earlier = totals[totals.length - 2 - PACE_DAYS];
+  if (now === undefined || yesterday === undefined || earlier === undefined) return [];
 
   const added = Math.max(0, yesterday - earlier);
   return days
     .slice(totals.length)
-    .map((_, index) => Math.min(entitled, now + Math.floor((added * (index + 1)) / paceDays)));
+    .map((_, index) => Math.min(entitled, now + Math.floor((added * (index + 1)) / PACE_DAYS)));
 }

@@ -1,7 +1,6 @@
-/** Loads turnout and slip counts by stairwell. */
+/** Loads turnout by stairwell. */
 import { asRefused, type Schema } from '../../base/query.ts';
 import { api, read } from '../client.ts';
-import { readStairs } from '../opening/steps.ts';
 
 /** Loads turnout sorted by building and stairwell. There are no stairwells before voting opens. */
 export async function readTurnout(community: string, poll: string): Promise<Schema<'Stairs'>> {
@@ -15,16 +14,6 @@ export async function readTurnout(community: string, poll: string): Promise<Sche
     return turnout;
   } catch (reason) {
     if (['voters_not_frozen', 'not_open_yet'].includes(asRefused(reason).code)) return { stairs: [] };
-    throw reason;
-  }
-}
-
-/** Loads the slip counts of each stairwell. Returns an empty list until the voters are locked. */
-export async function readSlips(community: string, poll: string): Promise<readonly Schema<'SlipsOfStair'>[]> {
-  try {
-    return await readStairs(community, poll);
-  } catch (reason) {
-    if (asRefused(reason).code === 'voters_not_frozen') return [];
     throw reason;
   }
 }

@@ -1,47 +1,8 @@
-import { hasPublicAddress } from '../../base/service.ts';
-import { bilingualIf } from '../../i18n/conditional.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
+import { orIfSigned } from '../ballot-kind.ts';
+import type { Estimate } from './estimate.ts';
 
 export const TEXTS = {
-  deliveries: bilingual('通知单送达', 'Deliver slips'),
-  paperDeliveries: bilingual('选票送达', 'Ballot deliveries'),
-  deliverPapers: bilingual(
-    '请计票人登录，在“印发纸质选票”里打印，送到各户，再回到那一页按单元登记送达。',
-    'A teller prints the ballots, delivers them, and records each stairwell’s delivery on the printing screen.',
-  ),
-  deliveriesWhen: bilingual(
-    '投票通知单做好以后，在这里登记送达。',
-    'You can record deliveries here once the slips are ready.',
-  ),
-  endsCheck: bilingual(
-    '您当面核验过的业主，请让别人去送。您送了，他就要重新核验。',
-    'If you checked an owner’s ID, ask a colleague to deliver their slip. Otherwise the ID check must be repeated.',
-  ),
-  neverScan: bilingual(
-    '填 8 位编号，或者用扫码枪扫存根上的小码。不要扫大码：那是业主投票用的。',
-    'Type the 8 characters, or scan the small code on the stub. Never scan the large code: the owner votes with it.',
-  ),
-  byHand: bilingual('在这里登记一张投票通知单', 'Record a delivery'),
-  how: bilingual('怎么送到的', 'Delivery method'),
-  noteDelivery: bilingual('记下已送达', 'Record the delivery'),
-  undelivered: bilingual('没有送达记录的', 'no delivery on record'),
-  reachedOtherwise: bilingual(
-    '已经领到纸质选票的、已经公告送达的，不算没有送到。',
-    'Homes that have a paper ballot, or were named in a public notice, count as reached.',
-  ),
-  notWhoVoted: bilingual(
-    '这里只看登记过的送达，不显示谁投了票。已经投票的业主，送达也要登记。',
-    'This shows deliveries, never who has voted. Record each delivery even if the owner has already voted.',
-  ),
-  deliveriesEnded: bilingual(
-    '计票已经完成，送达不能再补登。有签收存根的请留好，备案时向街道说明。',
-    'Deliveries cannot be added after the count. Keep any signed stubs and tell the subdistrict office when you file.',
-  ),
-  all: bilingual('全部', 'all'),
-  room: bilingual('房号', 'Flat'),
-  owner: bilingual('业主', 'Owner'),
-  state: bilingual('情况', 'Status'),
-
   turnout: bilingual('投票情况', 'Turnout'),
   when: bilingual(
     '投票开始以后，这里显示还差多少、该去哪个单元。',
@@ -55,22 +16,6 @@ export const TEXTS = {
     '“还差多少”是全小区的；其余只有您负责的楼栋。',
     'The shortfall is for the whole community. The other figures are for your buildings.',
   ),
-  mostOpen: bilingual('未投最多的单元', 'Most outstanding votes'),
-  allVoted: bilingual('每个单元都投完了。', 'Everyone in every stairwell has voted.'),
-  canvasser: bilingual('谁上门', 'Canvasser'),
-  open: bilingual('未投', 'Left'),
-  area: bilingual('面积', 'Area'),
-  sum: bilingual('合计', 'Total'),
-  remindHow: bilingual(
-    '上门提醒投票：系统不显示哪一户没投，请到没投的人多的单元挨户提醒。要纸质选票的，请计票人印给他。',
-    'You cannot see which homes have voted, so visit every home in the stairwells with the most outstanding votes. Tellers can print paper ballots on request.',
-  ),
-  toStairs: bilingual('看哪些单元人多', 'See those stairwells'),
-  forgetMissed: bilingual('知道了', 'Dismiss'),
-  missed: bilingual(
-    '这些没有登记上，请核对编号再输一次：',
-    'These were not recorded. Check each serial and enter it again:',
-  ),
   visit: bilingual('安排上门', 'Arrange visits'),
   whichStair: bilingual('提醒哪个单元', 'Stairwell to remind'),
   notVoted: (who: Bilingual) => bilingual(`${who.zh}未投`, `${who.en} left`),
@@ -83,8 +28,8 @@ export const TEXTS = {
   reminder: bilingual('催票', 'Reminder'),
   remind: bilingual('短信提醒', 'Remind by SMS'),
   remindNote: bilingual(
-    '只发给这个单元还没有投、留了手机号的业主，您看不到是谁。三天最多一次；晚上 9 点以后的，早上 8 点发。',
-    'The reminder goes to owners in this stairwell who have a mobile number and have not voted. You cannot see who they are. You can send a reminder every three days. Messages are held between 21:00 and 08:00.',
+    '只发给这个单元还没有投、留了手机号的业主。三天最多一次；晚上 9 点以后的，早上 8 点发。',
+    'The reminder goes to owners in this stairwell who have a mobile number and have not voted. You can send a reminder every three days. Messages are held between 21:00 and 08:00.',
   ),
   remindInstead: bilingual(
     '发不了提醒；请张贴投票提醒，或请人上门。',
@@ -154,7 +99,6 @@ export function describeForecast(days: number, people: number, missing: number):
 export const MAP = {
   heading: bilingual('各单元还有几人没投', 'Outstanding votes by stairwell'),
   first: TEXTS.first,
-  awaited: bilingual('带“?”的单元还没录入打勾名单。', 'A “?” marks a stairwell whose ticks are not entered yet.'),
   /** Drops the English word "building", which does not fit in the map's labels. */
   roof: ({ zh, en }: Bilingual): Bilingual => bilingual(zh, en.replace(/^building /, '')),
 };
@@ -165,8 +109,8 @@ export const describeRange = (min: number, max: number): Bilingual => {
 export const formatStairwell = (stair: string): Bilingual => bilingual(`${stair}单元`, `Stairwell ${stair}`);
 export const mapSummary = (stairs: number, people: number): Bilingual =>
   bilingual(
-    `一格是一个单元。${stairs} 个单元共 ${people} 人未投；不显示是哪一户。`,
-    `Each cell is one stairwell (${stairs} in total). Outstanding votes: ${people}. Individual homes are not shown.`,
+    `一格是一个单元。${stairs} 个单元共 ${people} 人未投。`,
+    `Each cell is one stairwell (${stairs} in total). Outstanding votes: ${people}.`,
   );
 export const estimatedMapSummary = (stairs: number, people: number): Bilingual =>
   bilingual(
@@ -175,65 +119,43 @@ export const estimatedMapSummary = (stairs: number, people: number): Bilingual =
   );
 
 export const endsAt = (end: Bilingual): Bilingual => bilingual(`${end.zh} 截止`, `ends ${end.en}`);
-export const enoughStairs = (stairs: number): Bilingual =>
-  stairs === 1
-    ? bilingual('这个单元都投了就够', 'You will reach the quorum if everyone in this stairwell votes')
-    : bilingual(
-        `这 ${stairs} 个单元都投了就够`,
-        `You will reach the quorum if everyone in these ${stairs} stairwells votes`,
-      );
-export const otherStairs = (stairs: number): Bilingual => bilingual(`另 ${stairs} 个单元`, `${stairs} more`);
 export const requestedReminders = (people: number): Bilingual =>
   bilingual(
     `${people} 位业主要了提醒，截止前自动发。`,
     `Owners who asked for a reminder (${people}) will get one before voting closes.`,
   );
 
-export const DOOR_TEXTS = {
-  heading: bilingual('上门', 'Door-to-door visits'),
-  how: bilingualIf(
-    hasPublicAddress,
+export const ESTIMATE = {
+  label: bilingual('估计', 'estimate'),
+  reached: bilingual('估计人数和面积都够了', 'Turnout has probably reached two thirds'),
+  reachedHow: orIfSigned(
     bilingual(
-      '上门的人用手机记，楼道里没有信号也行。出门前先在有网的地方打开一次。',
-      'Canvassers record visits on their phones, even without a signal. Open the page once before setting out.',
+      '可能有勾错的，没有签名的信封也不算。请多争取一些人参加。',
+      'Some ticks may be wrong, and unsigned envelopes do not count, so keep asking owners to vote.',
     ),
     bilingual(
-      '上门时记在纸上，回来在这台电脑上录入。',
-      'Take notes on paper during your visits, and enter them on this computer afterwards.',
+      '可能有勾错的，没有签名的票也不算。请多争取一些人参加。',
+      'Some ticks may be wrong, and unsigned ballots do not count, so keep asking owners to vote.',
     ),
   ),
-  open: bilingual('打开“我的楼栋”', 'Open “My stairwells”'),
-  rule: bilingual('要不要在送达时拍照', 'Photos of deliveries'),
-  ruleHint: bilingual(
-    '议事规则或街道有要求的才改。',
-    'Change this only if your rules or the subdistrict office require photos.',
+  byEntryDay: bilingual(
+    '票箱里的票，算在记为已投箱的那一天。',
+    'Votes in a box are shown on the day when they were marked.',
   ),
-  ruleSet: bilingual('已保存。手机下次联网后生效。', 'Saved. Phones update when they next connect.'),
-  which: bilingual('查看和打印哪个单元', 'Stairwell to show and print'),
-  lists: bilingual('上门名单', 'Visit lists (in Chinese)'),
-  register: bilingual('送达登记表', 'Delivery register (in Chinese)'),
-  notice: bilingual('起草送达公告', 'Draft the public notice'),
-  care: bilingual('要处理的', 'To follow up'),
-  paperWay: bilingual(
-    '要纸质选票的：由计票人在“印发纸质选票”里印好，送到业主手里，再在同一页登记。',
-    'If an owner wants a paper ballot, a teller prints it under “Print paper ballots”, has it delivered, and records the hand-over on the same page.',
-  ),
-  visits: bilingual('上门记录', 'Visits'),
-  photo: bilingual('照片', 'Photo'),
-  wrong: bilingual('这条记错了', 'Mark as wrong'),
 };
-export const PHOTO_RULES = {
-  never: bilingual('不要求', 'Not required'),
-  unsigned: bilingual('没有人签字时要拍', 'Required if nobody signs'),
-  always: bilingual('每一户都要拍', 'Always required'),
-};
-export const unreached = (doors: number): Bilingual =>
-  bilingual(
-    `有 ${doors} 户没能送到。再去还是送不到的，要在小区里公告。`,
-    `Homes not reached: ${doors}. If another visit fails, list them in a public notice.`,
-  );
 
-export const describeUndelivered = (homes: number): Bilingual =>
-  homes === 0
-    ? bilingual('每一户都送到了', 'Every home has been reached')
-    : bilingual(`还有 ${homes} 户没有送到`, `Homes not reached yet: ${homes}`);
+export const describeRecorded = (voters: number): Bilingual =>
+  bilingual(`已参加 ${voters} 人。`, `Taken part: ${voters}. `);
+
+/** Says how many votes may be in the closed boxes. */
+export function describeBoxes({ ticked, papers_out: papersOut }: Estimate): Bilingual {
+  const parts = [
+    ticked > 0 &&
+      bilingual(
+        `另有 ${ticked} 户记了已投箱，开箱后才算数。`,
+        `${ticked} more seen at a box, to be counted once it is opened. `,
+      ),
+    papersOut > 0 && bilingual(`${papersOut} 户的纸质选票还没收回。`, `Paper ballots still out: ${papersOut}. `),
+  ].filter((part) => part !== false);
+  return bilingual(parts.map(({ zh }) => zh).join(''), parts.map(({ en }) => en).join(''));
+}

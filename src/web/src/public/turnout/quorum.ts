@@ -16,8 +16,8 @@ export interface Side {
   readonly gap: Bilingual;
 }
 
-/** How a figure relates to the real turnout. A `low_estimate` is an estimate that leaves out some stairwells. */
-export type Certainty = 'exact' | 'lower_bound' | 'estimate' | 'low_estimate';
+/** How a figure relates to the real turnout. */
+export type Certainty = 'exact' | 'lower_bound' | 'estimate';
 
 const ENOUGH = bilingual('✓ 够了', '✓ enough');
 const PROBABLY_ENOUGH = bilingual('✓ 估计够了', '✓ probably enough');
@@ -29,7 +29,6 @@ export function describeGap({ zh, en }: Bilingual, certainty: Certainty): Biling
     case 'estimate':
       return bilingual(`估计还差 ${zh}`, `about ${en} short`);
     case 'lower_bound':
-    case 'low_estimate':
       return bilingual(`最多还差 ${zh}`, `up to ${en} short`);
   }
 }
