@@ -752,6 +752,9 @@ paths:
                         corrected:
                           type: boolean
                           description: Whether a later correction replaces this item.
+                        correction:
+                          type: boolean
+                          description: Present and true if this entry corrects an earlier one, which often has the same title.
                         digest:
                           type: string
                         id:
@@ -2368,6 +2371,9 @@ paths:
                         name:
                           type: string
                           description: The name of the invited person, if given.
+                        poll:
+                          type: string
+                          description: The poll to which an invited canvasser is appointed.
                         role:
                           $ref: "#/components/schemas/InvitedRole"
                         state:
@@ -7250,58 +7256,15 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/doors":
-    get:
-      tags:
-      - slips
-      summary: List the households with their slips and visits.
-      description: |-
-        The list never shows who has voted online. Canvassers get only their assigned buildings.
-
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
-
-        **Read-only tokens:** not accepted.
-      operationId: slips_list_doors
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      responses:
-        "200":
-          description: All households
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/DoorList"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/doors/lists":
     get:
       tags:
       - slips
-      summary: Get printable lists of households by stairwell (上门名单).
+      summary: Get the list of homes for printing (上门名单).
       description: |-
-        They leave out the voters that the list of households gives as `returned`. Canvassers get only
-        their assigned buildings.
+        It bears the caller's name, and is recorded in the audit log. Canvassers cannot print it.
 
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`.
 
         **Read-only tokens:** not accepted.
       operationId: slips_print_lists
@@ -7326,10 +7289,62 @@ paths:
           type: string
       - name: stair
         in: query
-        description: Filters by stairwell.
+        description: Filters by stairwell (单元).
         required: false
         schema:
           type: string
+      - name: action
+        in: query
+        description: Filters by the next action.
+        required: false
+        schema:
+          type: string
+          enum:
+          - deliver_slip
+          - replace_slip
+          - print_paper
+          - replace_paper
+          - hand_over_paper
+          - tick
+          - answer_request
+          - review
+          - call
+          - remind
+          - visit
+      - name: mark
+        in: query
+        description: Only the homes with this mark.
+        required: false
+        schema:
+          type: string
+          enum:
+          - away
+          - undelivered
+          - requested
+          - wished
+          - hindered
+      - name: state
+        in: query
+        required: false
+        schema:
+          type: string
+          enum:
+          - took_part
+          - seen_at_box
+          - wants_paper
+          - has_paper
+          - in_review
+          - registered
+          - needs_call
+          - photo_rejected
+          - delivered
+          - waiting
+      - name: open
+        in: query
+        description: Whether to leave out the homes that have taken part or were seen at a box.
+        required: false
+        schema:
+          type: boolean
       responses:
         "200":
           description: HTML
@@ -8006,6 +8021,396 @@ paths:
           $ref: "#/components/responses/UnprocessableContent"
         "428":
           $ref: "#/components/responses/PreconditionRequired"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/homes":
+    get:
+      tags:
+      - slips
+      summary: List the homes, each with its state and next action.
+      description: |-
+        There is one row for each voter, and it never shows a choice. Use `state=open` for the homes
+        that have neither taken part nor been seen at a box. Canvassers get only their own buildings, and
+        no spreadsheet.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
+      operationId: slips_list_homes
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: query
+        description: Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`.
+        required: false
+        schema:
+          type: string
+      - name: stair
+        in: query
+        description: Filters by stairwell (单元).
+        required: false
+        schema:
+          type: string
+      - name: action
+        in: query
+        description: Filters by the next action.
+        required: false
+        schema:
+          type: string
+          enum:
+          - deliver_slip
+          - replace_slip
+          - print_paper
+          - replace_paper
+          - hand_over_paper
+          - tick
+          - answer_request
+          - review
+          - call
+          - remind
+          - visit
+      - name: mark
+        in: query
+        description: Only the homes with this mark.
+        required: false
+        schema:
+          type: string
+          enum:
+          - away
+          - undelivered
+          - requested
+          - wished
+          - hindered
+      - name: q
+        in: query
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+      - name: state
+        in: query
+        description: "Only rows in this state: `open`, `took_part`, `seen_at_box`, `wants_paper`, `has_paper`, `in_review`, `registered`, `needs_call`, `photo_rejected`, `delivered`, `waiting`, `all`."
+        required: false
+        schema:
+          type: string
+      - name: order
+        in: query
+        description: "The sort order: `voter`. The default is `voter`."
+        required: false
+        schema:
+          type: string
+      - name: count
+        in: query
+        description: Whether to include the total number of matching rows.
+        required: false
+        schema:
+          type: boolean
+      - name: cursor
+        in: query
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
+        required: false
+        schema:
+          type: string
+          maxLength: 4000
+      - name: limit
+        in: query
+        description: The page size, from 1 to 200. Defaults to 50.
+        required: false
+        schema:
+          type: integer
+          format: int64
+          maximum: 200
+          minimum: 1
+      responses:
+        "200":
+          description: A page, in the order of the roll; or all matching rows as `.xlsx`, if `Accept` asks for it
+          content:
+            application/json:
+              schema:
+                type: object
+                description: One page of a list for staff.
+                required:
+                - items
+                properties:
+                  count:
+                    type: integer
+                    description: The total number of matching rows, if `count=true` was sent.
+                    minimum: 0
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      description: A voter's home, with its state, slip and visits.
+                      required:
+                      - number
+                      - building
+                      - stair
+                      - room
+                      - name
+                      - other_flats
+                      - state
+                      - marks
+                      - delivery
+                      - visits
+                      properties:
+                        action:
+                          $ref: "#/components/schemas/HomeAction"
+                          description: Missing if there is nothing to do.
+                        building:
+                          type: string
+                        delivered_at:
+                          $ref: "#/components/schemas/DateTime"
+                          description: When the valid slip was handed over.
+                        deliverer:
+                          type: string
+                          description: The name of the person who delivered the slip.
+                        delivery:
+                          $ref: "#/components/schemas/SlipDeliveryState"
+                          description: The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
+                        is_owner_unknown:
+                          type: boolean
+                          description: |-
+                            Whether an unknown owner or an heir has to register before voting. If so, `name` is a
+                            placeholder.
+                        is_tick_locked:
+                          type: boolean
+                          description: Whether its tick cannot be removed, because voting has ended since it was entered.
+                        marks:
+                          type: array
+                          items:
+                            $ref: "#/components/schemas/HomeMark"
+                        name:
+                          type: string
+                          description: Masked name.
+                        number:
+                          type: integer
+                          format: int64
+                          description: The voter's number on the roll.
+                        other_flats:
+                          type: array
+                          items:
+                            $ref: "#/components/schemas/Address"
+                          description: Up to five of the voter's other flats, which share this ballot.
+                        registration:
+                          $ref: "#/components/schemas/HomeRegistration"
+                          description: Missing once the home has taken part.
+                        requests:
+                          type: array
+                          items:
+                            $ref: "#/components/schemas/DoorRequest"
+                          description: The owner's outstanding online requests. Voting does not close a request.
+                        room:
+                          type: string
+                          example: "501"
+                        serial:
+                          type: string
+                          description: The serial on the slip's stub. For a replacement slip, it is missing until voting has ended.
+                        slip:
+                          type: string
+                          description: The id of the voter's printed slip that is currently valid.
+                        stair:
+                          type: string
+                        state:
+                          $ref: "#/components/schemas/HomeState"
+                        visits:
+                          type: array
+                          items:
+                            $ref: "#/components/schemas/Visit"
+                          description: The visits, oldest first, without withdrawn ones.
+                        wish:
+                          $ref: "#/components/schemas/VisitOutcome"
+                          description: "`wants_paper` or `wants_help`, if the home asked for it at a visit and has not got it yet."
+                    description: The items, in the requested order.
+                  next:
+                    type: string
+                    description: |-
+                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                      page.
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema:
+                type: string
+                format: binary
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/homes/deliveries":
+    post:
+      tags:
+      - slips
+      summary: Record the delivery of several homes' slips.
+      description: |-
+        Homes without an undelivered printed slip are skipped. Neither the caller nor the person who
+        delivered the slips can approve these owners afterwards.
+
+        **Roles:** `chair`, `member`, `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
+      operationId: slips_deliver_to_homes
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewDeliveries"
+        required: true
+      responses:
+        "201":
+          description: Recorded
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordedDeliveries"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/homes/summary":
+    get:
+      tags:
+      - slips
+      summary: Count the homes in each state.
+      description: |-
+        Canvassers get only their own buildings.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
+      operationId: slips_summarise_homes
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The counts
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HomesSummary"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call":
+    post:
+      tags:
+      - slips
+      summary: Get the phone numbers of a home whose next action is `call`.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
+      operationId: slips_look_up_numbers
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: number
+        in: path
+        description: The voter's number on the roll.
+        required: true
+        schema:
+          type: integer
+          format: int64
+      responses:
+        "200":
+          description: The numbers
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NumbersToCall"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -12551,7 +12956,8 @@ paths:
       description: |-
         Each A4 page has a label with the serial and the voter's address. The label is cut off and put
         on the envelope. The ballot below it shows only the questions and the area. A signed ballot keeps
-        its label, and needs no envelope. Only the poll's tellers may do this.
+        its label, and needs no envelope. If an owner asked for a postal ballot and staff have approved
+        her, a cover sheet with her address comes first. Only the poll's tellers may do this.
 
         **Roles:** `teller`.
 
@@ -12576,15 +12982,6 @@ paths:
         required: false
         schema:
           type: boolean
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
       requestBody:
         content:
           application/json:
@@ -16049,172 +16446,6 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list":
-    get:
-      tags:
-      - slips
-      summary: List each voter's slip with its delivery records.
-      description: |-
-        The list shows which slips are still to be delivered, and serves as proof of delivery for the
-        others. Canvassers get only their assigned buildings. The `open` filter excludes households that
-        were `served` with a paper ballot or a public notice instead.
-
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
-
-        **Read-only tokens:** not accepted.
-      operationId: slips_list
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      - name: building
-        in: query
-        description: Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`.
-        required: false
-        schema:
-          type: string
-      - name: stair
-        in: query
-        description: Filters by stairwell (单元).
-        required: false
-        schema:
-          type: string
-      - name: waiting
-        in: query
-        description: Whether to list only the slips that still have to be delivered.
-        required: false
-        schema:
-          type: boolean
-      - name: q
-        in: query
-        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-      - name: state
-        in: query
-        description: "Only rows in this state: `open`, `waiting`, `handed_over`, `sent`, `served`, `not_sent`, `void`, `all`."
-        required: false
-        schema:
-          type: string
-      - name: order
-        in: query
-        description: "The sort order: `voter`, `newest`. The default is `voter`."
-        required: false
-        schema:
-          type: string
-      - name: count
-        in: query
-        description: Whether to include the total number of matching rows.
-        required: false
-        schema:
-          type: boolean
-      - name: cursor
-        in: query
-        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
-        required: false
-        schema:
-          type: string
-          maxLength: 4000
-      - name: limit
-        in: query
-        description: The page size, from 1 to 200. Defaults to 50.
-        required: false
-        schema:
-          type: integer
-          format: int64
-          maximum: 200
-          minimum: 1
-      responses:
-        "200":
-          description: A page, in the order of the roll; or all matching rows as `.xlsx`, if `Accept` asks for it
-          content:
-            application/json:
-              schema:
-                type: object
-                description: One page of a list for staff.
-                required:
-                - items
-                properties:
-                  count:
-                    type: integer
-                    description: The total number of matching rows, if `count=true` was sent.
-                    minimum: 0
-                  items:
-                    type: array
-                    items:
-                      type: object
-                      description: A voter with the state of their slip.
-                      required:
-                      - number
-                      - building
-                      - stair
-                      - room
-                      - address
-                      - name
-                      - state
-                      - deliveries
-                      properties:
-                        address:
-                          $ref: "#/components/schemas/Address"
-                          description: The address in `room`, split into its components.
-                        building:
-                          type: string
-                        deliveries:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/DeliveryListed"
-                          description: All delivery records of this voter, including earlier slips and records marked as wrong.
-                        name:
-                          type: string
-                          description: Masked name.
-                        number:
-                          type: integer
-                          format: int64
-                          description: The voter's number on the roll.
-                        room:
-                          type: string
-                        stair:
-                          type: string
-                        state:
-                          $ref: "#/components/schemas/SlipDeliveryState"
-                          description: |-
-                            `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
-                            or `void` (and not replaced).
-                    description: The items, in the requested order.
-                  next:
-                    type: string
-                    description: |-
-                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
-                      page.
-            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
-              schema:
-                type: string
-                format: binary
-        "400":
-          $ref: "#/components/responses/BadRequest"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back":
     post:
       tags:
@@ -17079,55 +17310,13 @@ paths:
         default:
           $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/ticks":
-    get:
-      tags:
-      - voting
-      summary: List the flats that were ticked at a ballot box, by stairwell.
-      description: |-
-        An owner of several flats is listed under each. Canvassers get only their assigned buildings.
-
-        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
-
-        **Read-only tokens:** not accepted.
-      operationId: voting_list_ticks
-      parameters:
-      - name: community
-        in: path
-        description: The community's id.
-        required: true
-        schema:
-          type: string
-      - name: poll
-        in: path
-        description: The poll's id.
-        required: true
-        schema:
-          type: string
-      responses:
-        "200":
-          description: All stairwells
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/TickList"
-        "401":
-          $ref: "#/components/responses/Unauthorized"
-        "403":
-          $ref: "#/components/responses/Forbidden"
-        "404":
-          $ref: "#/components/responses/NotFound"
-        "429":
-          $ref: "#/components/responses/TooManyRequests"
-        default:
-          $ref: "#/components/responses/OtherError"
     post:
       tags:
       - voting
       summary: Enter one stairwell's ticks from the list at a ballot box.
       description: |-
-        Send a stairwell without ticks too, so that the estimate of turnout becomes complete. Ticks can
-        be entered from the start of voting until somebody states how many envelopes a box held. Those
-        entered during voting cannot be removed once it has ended.
+        Ticks can be entered from the start of voting until somebody states how many envelopes a box
+        held. Those entered during voting cannot be removed once it has ended.
 
         **Roles:** `chair`, `member`, `teller`, `canvasser`.
 
@@ -17765,11 +17954,11 @@ paths:
         required: true
       responses:
         "200":
-          description: The updated household
+          description: The updated home
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Door"
+                $ref: "#/components/schemas/VoterHome"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -17882,11 +18071,11 @@ paths:
           pattern: ^[!-~]+$
       responses:
         "200":
-          description: The updated household
+          description: The updated home
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Door"
+                $ref: "#/components/schemas/VoterHome"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -17901,19 +18090,19 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
-  "/api/v1/communities/{community}/polls/{poll}/voter-requests":
-    get:
+  "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/approve-address":
+    post:
       tags:
       - voting
-      summary: List the pending requests for paper ballots and new slips.
+      summary: Approve the address to which a paper ballot is posted.
       description: |-
-        This list is for the staff who deliver slips. Canvassers see only the requests from their
-        assigned buildings.
+        Anybody can leave an address for any flat. First ask the owner in person, by video, or by calling
+        a number that came with the roll. Her ballot then prints with this address.
 
         **Roles:** `chair`, `member`, `teller`, `canvasser`.
 
-        **Read-only tokens:** accepted.
-      operationId: voting_list_requests
+        **Read-only tokens:** not accepted.
+      operationId: voting_approve_address
       parameters:
       - name: community
         in: path
@@ -17927,124 +18116,30 @@ paths:
         required: true
         schema:
           type: string
-      - name: q
-        in: query
-        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+      - name: request
+        in: path
+        description: The request's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
         required: false
         schema:
           type: string
           maxLength: 100
-      - name: state
-        in: query
-        description: "Only rows in this state: `paper`, `slip`, `all`."
-        required: false
-        schema:
-          type: string
-      - name: order
-        in: query
-        description: "The sort order: `oldest`, `newest`. The default is `oldest`."
-        required: false
-        schema:
-          type: string
-      - name: count
-        in: query
-        description: Whether to include the total number of matching rows.
-        required: false
-        schema:
-          type: boolean
-      - name: cursor
-        in: query
-        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
-        required: false
-        schema:
-          type: string
-          maxLength: 4000
-      - name: limit
-        in: query
-        description: The page size, from 1 to 200. Defaults to 50.
-        required: false
-        schema:
-          type: integer
-          format: int64
-          maximum: 200
-          minimum: 1
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddressApproval"
+        required: true
       responses:
-        "200":
-          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
-          content:
-            application/json:
-              schema:
-                type: object
-                description: One page of a list for staff.
-                required:
-                - items
-                properties:
-                  count:
-                    type: integer
-                    description: The total number of matching rows, if `count=true` was sent.
-                    minimum: 0
-                  items:
-                    type: array
-                    items:
-                      type: object
-                      description: A pending request.
-                      required:
-                      - id
-                      - number
-                      - building
-                      - stair
-                      - room
-                      - name
-                      - wants
-                      - with_slip
-                      - since
-                      - due
-                      - ways
-                      properties:
-                        building:
-                          type: string
-                        due:
-                          $ref: "#/components/schemas/DateTime"
-                          description: The time by which the owner was promised a visit or a call.
-                        id:
-                          type: string
-                        name:
-                          type: string
-                          description: Masked name.
-                        number:
-                          type: integer
-                          format: int64
-                          description: The voter's number.
-                        room:
-                          type: string
-                        since:
-                          $ref: "#/components/schemas/DateTime"
-                        stair:
-                          type: string
-                        wants:
-                          $ref: "#/components/schemas/VoterWants"
-                        ways:
-                          type: array
-                          items:
-                            $ref: "#/components/schemas/RequestedMethod"
-                          description: |-
-                            The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
-                            include a phone number.
-                        with_slip:
-                          type: boolean
-                          description: |-
-                            Whether the request was made with the voter's slip. If not, anybody could have typed the
-                            address, so ask the owner before replacing the slip.
-                    description: The items, in the requested order.
-                  next:
-                    type: string
-                    description: |-
-                      The `cursor` for the next page; use it with the same filter and order. Missing on the last
-                      page.
-            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
-              schema:
-                type: string
-                format: binary
+        "204":
+          description: Approved
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -18053,6 +18148,10 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
         "429":
@@ -18148,15 +18247,6 @@ paths:
         required: true
         schema:
           type: string
-      - name: Idempotency-Key
-        in: header
-        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
-        required: false
-        schema:
-          type: string
-          maxLength: 100
-          minLength: 1
-          pattern: ^[!-~]+$
       responses:
         "200":
           description: The numbers
@@ -18164,16 +18254,12 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/RequestCallbacks"
-        "400":
-          $ref: "#/components/responses/BadRequest"
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
-        "422":
-          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -26033,6 +26119,9 @@ paths:
                         name:
                           type: string
                           description: The name of the invited person, if given.
+                        poll:
+                          type: string
+                          description: The poll to which an invited canvasser is appointed.
                         role:
                           $ref: "#/components/schemas/InvitedRole"
                         state:
@@ -27221,6 +27310,9 @@ paths:
                         corrected:
                           type: boolean
                           description: Whether a later correction replaces this item.
+                        correction:
+                          type: boolean
+                          description: Present and true if this entry corrects an earlier one, which often has the same title.
                         digest:
                           type: string
                         id:
@@ -36826,6 +36918,20 @@ components:
         stair:
           type: string
           description: The stairwell (单元). Empty if there is none.
+    AddressApproval:
+      type: object
+      description: An address that the owner has confirmed.
+      required:
+      - address
+      - method
+      properties:
+        address:
+          type: string
+          description: The address, exactly as the request has it.
+          maxLength: 200
+        method:
+          $ref: "#/components/schemas/LiveMethod"
+      additionalProperties: false
     AdoptedRules:
       type: object
       description: A draft entry with all rules that polls have adopted since the rules were last posted.
@@ -39557,7 +39663,6 @@ components:
       enum:
       - unknown
       - partial
-      - complete
     CreatedOwnRequest:
       type: object
       description: A request that was recorded.
@@ -39931,107 +40036,18 @@ components:
           type: string
         title:
           $ref: "#/components/schemas/Words"
-    Door:
-      type: object
-      description: A voter's household, with its slip and visits.
-      required:
-      - number
-      - building
-      - stair
-      - room
-      - name
-      - state
-      - visits
-      properties:
-        building:
-          type: string
-        deliverer:
-          type: string
-          description: The name of the person who delivered the slip.
-        is_owner_unknown:
-          type: boolean
-          description: |-
-            Whether an unknown owner or an heir has to register before voting. If so, `name` is a
-            placeholder.
-        name:
-          type: string
-          description: Masked name.
-        number:
-          type: integer
-          format: int64
-          description: The voter's number on the roll.
-        requests:
-          type: array
-          items:
-            $ref: "#/components/schemas/DoorRequest"
-          description: The owner's outstanding online requests. Voting does not close a request.
-        room:
-          type: string
-          example: "501"
-        serial:
-          type: string
-          description: The serial on the slip's stub. For a replacement slip, it is missing until voting has ended.
-        slip:
-          type: string
-          description: The id of the voter's printed slip that is currently valid.
-        stair:
-          type: string
-        state:
-          $ref: "#/components/schemas/SlipDeliveryState"
-          description: The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
-        visits:
-          type: array
-          items:
-            $ref: "#/components/schemas/Visit"
-          description: The visits, oldest first, without withdrawn ones.
-    DoorList:
-      type: object
-      description: All the data that a phone needs to work offline.
-      required:
-      - now
-      - photo_rule
-      - unreachable
-      - doors
-      properties:
-        doors:
-          type: array
-          items:
-            $ref: "#/components/schemas/Door"
-          description: The households, in the order of the roll.
-        now:
-          $ref: "#/components/schemas/DateTime"
-          description: The server time, which a phone uses to correct its own clock.
-        paper_only:
-          type: boolean
-          description: Whether the poll is on paper only. Visits then cannot record a delivery.
-        photo_rule:
-          $ref: "#/components/schemas/PhotoRule"
-        returned:
-          type: array
-          items:
-            type: integer
-            format: int64
-          description: |-
-            The numbers of the voters who need no reminder, because they were ticked at a ballot box or,
-            in a paper-only poll, have handed in their ballot. Present only while boxes are in use.
-        shared_flats:
-          type: array
-          items:
-            $ref: "#/components/schemas/VoterFlat"
-          description: The flats of owners who have several.
-        unreachable:
-          type: integer
-          description: |-
-            The number of households that could not be reached and are not yet listed in a public
-            notice.
-          minimum: 0
     DoorRequest:
       type: object
       description: A request for a new slip or a paper ballot.
       required:
+      - id
       - wants
       - state
+      - ways
+      - with_slip
       - away
+      - has_address
+      - since
       - due
       properties:
         away:
@@ -40040,10 +40056,27 @@ components:
         due:
           $ref: "#/components/schemas/DateTime"
           description: The time by which the owner was promised a visit or a call.
+        has_address:
+          type: boolean
+          description: Whether staff have approved an address to post the ballot to.
+        id:
+          type: string
+        since:
+          $ref: "#/components/schemas/DateTime"
         state:
           $ref: "#/components/schemas/RequestState"
         wants:
           $ref: "#/components/schemas/VoterWants"
+        ways:
+          type: array
+          items:
+            $ref: "#/components/schemas/RequestedMethod"
+          description: The kinds of help that were asked for. `sms`, `post` and `proxy` come with a phone number.
+        with_slip:
+          type: boolean
+          description: |-
+            Whether the request was made with the voter's slip. If not, anybody could have typed the
+            address, so ask the owner before replacing the slip.
     DoubleEnvelope:
       type: object
       description: One of a voter's valid envelopes.
@@ -41596,6 +41629,20 @@ components:
           maximum: 2100
           minimum: 2000
       additionalProperties: false
+    HomeAction:
+      type: string
+      enum:
+      - deliver_slip
+      - replace_slip
+      - print_paper
+      - replace_paper
+      - hand_over_paper
+      - tick
+      - answer_request
+      - review
+      - call
+      - remind
+      - visit
     HomeBallotNote:
       type: object
       description: Tells an owner that staff voided or replaced a ballot in their name.
@@ -41639,6 +41686,35 @@ components:
           description: Whether the list is open for responses.
         title:
           type: string
+    HomeMark:
+      type: string
+      enum:
+      - away
+      - undelivered
+      - requested
+      - wished
+      - hindered
+    HomeRegistration:
+      type: object
+      description: The registration that says most about a home.
+      required:
+      - since
+      - no_slip
+      properties:
+        hindrance:
+          $ref: "#/components/schemas/Words"
+          description: Why its approval does not open this poll's ballot.
+        no_slip:
+          type: boolean
+          description: Whether the owner cannot get her slip, and so needs two live approvals.
+        number:
+          type: string
+          description: The claim's reference number. Missing for a check that was made without a registration.
+        rejection:
+          $ref: "#/components/schemas/ClaimRejectionReason"
+        since:
+          $ref: "#/components/schemas/DateTime"
+          description: When it was decided or, until then, sent.
     HomeResponse:
       type: object
       description: A summary of the latest response for an owner's flats.
@@ -41678,6 +41754,19 @@ components:
           description: Whether the response does not count because the owner was removed from the list's roll.
         withdrawn:
           type: boolean
+    HomeState:
+      type: string
+      enum:
+      - took_part
+      - seen_at_box
+      - wants_paper
+      - has_paper
+      - in_review
+      - registered
+      - needs_call
+      - photo_rejected
+      - delivered
+      - waiting
     HomeUnit:
       type: object
       description: One of an owner's units.
@@ -41701,6 +41790,81 @@ components:
           description: The masked names of the other right holders.
         purpose:
           $ref: "#/components/schemas/UnitUse"
+    HomesStair:
+      type: object
+      description: A stairwell (单元).
+      required:
+      - building
+      - stair
+      properties:
+        building:
+          type: string
+        stair:
+          type: string
+    HomesSummary:
+      type: object
+      description: The counts of the homes that the caller may see, and what a phone needs to work offline.
+      required:
+      - now
+      - participation
+      - paper_only
+      - photo_rule
+      - tick_stage
+      - states
+      - marks
+      - stairs
+      - to_print
+      - unreachable
+      - shared_flats
+      properties:
+        marks:
+          type: object
+          description: The number of homes with each `mark`.
+          additionalProperties:
+            type: integer
+            minimum: 0
+          propertyNames:
+            type: string
+        now:
+          $ref: "#/components/schemas/DateTime"
+          description: The server time, which a phone uses to correct its own clock.
+        paper_only:
+          type: boolean
+          description: Whether the poll is on paper only. Visits then cannot record a delivery.
+        participation:
+          $ref: "#/components/schemas/ParticipationShown"
+        photo_rule:
+          $ref: "#/components/schemas/PhotoRule"
+        shared_flats:
+          type: array
+          items:
+            $ref: "#/components/schemas/VoterFlat"
+          description: The flats of owners who have several.
+        stairs:
+          type: array
+          items:
+            $ref: "#/components/schemas/HomesStair"
+        states:
+          type: object
+          description: The number of homes in each `state`.
+          additionalProperties:
+            type: integer
+            minimum: 0
+          propertyNames:
+            type: string
+        tick_stage:
+          $ref: "#/components/schemas/TickStage"
+          description: Ticks can be changed only at the stage `entering`.
+        to_print:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: The numbers of the voters whose next action is `print_paper`.
+        unreachable:
+          type: integer
+          description: The number of homes that could not be reached, and are not in a public notice yet.
+          minimum: 0
     Hung:
       type: object
       description: Where a frozen notice has been posted so far.
@@ -44622,6 +44786,7 @@ components:
       - id
       - name
       - is_answered
+      - is_likely_same
       - owners
       properties:
         id:
@@ -44630,6 +44795,12 @@ components:
         is_answered:
           type: boolean
           description: Whether staff have checked these owners. A new namesake reopens the question.
+        is_likely_same:
+          type: boolean
+          description: |-
+            Whether the question is open and can be answered `same` without asking the owners. They all
+            share a phone number that the roll lists under at most two names, and at most one of them
+            has an ID number.
         name:
           type: string
           description: The full name.
@@ -45117,6 +45288,30 @@ components:
           description: The new cell text, parsed like a cell of the file. An empty string clears the cell.
           maxLength: 200
       additionalProperties: false
+    NewDeliveries:
+      type: object
+      description: The delivery of several homes' slips.
+      required:
+      - voters
+      - how
+      properties:
+        by:
+          type:
+          - string
+          - "null"
+          description: The account that delivered the slips. Defaults to the caller.
+          maxLength: 64
+        how:
+          $ref: "#/components/schemas/HandedHow"
+        voters:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: The voters' numbers.
+          maxItems: 200
+          minItems: 1
+      additionalProperties: false
     NewDelivery:
       type: object
       description: A delivery to be recorded.
@@ -45235,6 +45430,13 @@ components:
             The invited person's name. It is only a label: anyone who has the link can use it under any
             name.
           maxLength: 40
+        poll:
+          type:
+          - string
+          - "null"
+          description: |-
+            A poll that is not counted yet, if the role is `canvasser`. Accepting the link then also
+            appoints the canvasser for it, so only the chair may set this.
         property_staff:
           type: boolean
           description: Whether the person works for the property management company.
@@ -46071,6 +46273,12 @@ components:
       required:
       - way
       properties:
+        address:
+          type:
+          - string
+          - "null"
+          description: "For `post`: where to send the ballot. Staff use it once they have checked with the owner."
+          maxLength: 200
         phone:
           type:
           - string
@@ -46848,14 +47056,13 @@ components:
       - type: object
         description: The service generates the credentials.
         required:
-        - because
         - made_by
         properties:
           because:
-            type: string
-            description: |-
-              Why the owners agree to let the service generate the credentials. This reason is
-              published.
+            type:
+            - string
+            - "null"
+            description: An optional note on why the service generates the credentials. Only staff see it.
             maxLength: 400
             minLength: 1
           made_by:
@@ -47389,6 +47596,16 @@ components:
       - annexes
       - signature
       - date
+    NumbersToCall:
+      type: object
+      description: The numbers that came with the roll. There may be none.
+      required:
+      - phones
+      properties:
+        phones:
+          type: array
+          items:
+            type: string
     ObjectedBallot:
       type: object
       description: When and how a ballot was cast. The choices on it remain secret.
@@ -47592,9 +47809,6 @@ components:
       - handed_over
       - canvassers
       properties:
-        awaits_ticks:
-          type: boolean
-          description: Present and true if its ticks have yet to be entered, so that `estimated` may be too low.
         building:
           type: string
         canvassers:
@@ -47608,7 +47822,7 @@ components:
         handed_over:
           type: integer
           format: int64
-          description: The number of voters whose valid slip was delivered (已送达).
+          description: The number of voters whose valid slip or paper ballot was delivered (已送达).
           minimum: 0
         stair:
           type: string
@@ -49848,6 +50062,13 @@ components:
         voters:
           $ref: "#/components/schemas/Page_RollVoter"
           description: The participants, in the order of the roll.
+    ParticipationShown:
+      type: string
+      description: What the list of homes shows to this caller.
+      enum:
+      - shown
+      - not_announced
+      - conflict
     PeriodShown:
       type: object
       description: A legal period that has begun.
@@ -51050,6 +51271,9 @@ components:
         paper_only:
           type: boolean
           description: Whether owners vote only on paper.
+        participation_visible:
+          type: boolean
+          description: Whether staff can see which homes have taken part. They never see a secret choice.
         periods:
           type: array
           items:
@@ -52059,6 +52283,17 @@ components:
         tracker:
           type: string
           description: "The tracker (查票码): the ballot's SHA-256 digest, encoded in base64."
+    RecordedDeliveries:
+      type: object
+      description: The deliveries that were recorded.
+      required:
+      - deliveries
+      properties:
+        deliveries:
+          type: array
+          items:
+            type: string
+          description: The ids with which each can be taken back.
     Referred:
       type: object
       description: A link to the real-name service's page.
@@ -52366,7 +52601,13 @@ components:
       required:
       - way
       - phone
+      - is_address_approved
       properties:
+        address:
+          type: string
+          description: Where the caller wants the paper ballot posted.
+        is_address_approved:
+          type: boolean
         phone:
           type: string
         way:
@@ -52376,12 +52617,18 @@ components:
       description: The phone numbers that were left with a request.
       required:
       - callbacks
+      - numbers_to_call
       properties:
         callbacks:
           type: array
           items:
             $ref: "#/components/schemas/RequestCallback"
           description: Oldest first.
+        numbers_to_call:
+          type: array
+          items:
+            type: string
+          description: The roll's numbers. Only a call to one of these can approve an address.
     RequestState:
       type: string
       enum:
@@ -53494,6 +53741,11 @@ components:
       - entitled
       - needed
       properties:
+        area_is_rounded:
+          type: boolean
+          description: |-
+            Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
+            and for staff with a conflict of interest.
         entitled:
           $ref: "#/components/schemas/Counted"
         estimate:
@@ -54622,43 +54874,6 @@ components:
           type: string
         stair:
           type: string
-    StairTicks:
-      type: object
-      description: The ticks of one stairwell.
-      required:
-      - building
-      - stair
-      - is_awaited
-      - flats
-      - ticked
-      - locked
-      properties:
-        building:
-          type: string
-        entered_at:
-          $ref: "#/components/schemas/DateTime"
-          description: When its ticks were last entered.
-        flats:
-          type: array
-          items:
-            $ref: "#/components/schemas/VoterFlat"
-        is_awaited:
-          type: boolean
-          description: Whether the estimate is incomplete until its ticks are entered.
-        locked:
-          type: array
-          items:
-            type: integer
-            format: int64
-          description: The ticked voters who cannot be unticked, because voting has ended since.
-        stair:
-          type: string
-        ticked:
-          type: array
-          items:
-            type: integer
-            format: int64
-          description: The numbers of the ticked voters.
     Stairs:
       type: object
       description: Turnout of all stairwells that the caller may see.
@@ -54837,6 +55052,13 @@ components:
             type: string
             format: date-time
             example: "2027-03-27T16:00:00Z"
+          made_by:
+            oneOf:
+            - $ref: "#/components/schemas/CredentialMaker"
+              description: |-
+                Who will generate the credentials, so that the previewed notice names them. The
+                announcement itself has no such field: send it when you freeze the voters.
+            - type: "null"
           opens:
             type: string
             format: date-time
@@ -55899,20 +56121,6 @@ components:
           type: string
           maxLength: 64
       additionalProperties: false
-    TickList:
-      type: object
-      description: The ticks of all stairwells that the caller may see.
-      required:
-      - stage
-      - stairs
-      properties:
-        stage:
-          $ref: "#/components/schemas/TickStage"
-          description: Ticks can be changed only at the stage `entering`.
-        stairs:
-          type: array
-          items:
-            $ref: "#/components/schemas/StairTicks"
     TickStage:
       type: string
       enum:
@@ -56238,12 +56446,6 @@ components:
       - days
       - entitled
       properties:
-        caught_up_on:
-          type: string
-          format: date
-          description: |-
-            The last day on which a stairwell's ticks were entered for the first time. Until then,
-            `estimated` was catching up, so only later days show the pace of voting.
         days:
           type: array
           items:
@@ -56256,28 +56458,21 @@ components:
     TurnoutEstimate:
       type: object
       description: |-
-        Turnout including the envelopes in ballot boxes, judging by the ticks that staff entered. It is
-        present only while boxes may hold unrecorded votes, and never affects the count.
+        Turnout including the homes that were seen at a ballot box. It is present only while boxes may
+        hold unrecorded votes, and never affects the count.
       required:
-      - coverage
       - took_part
       - ticked
-      - stairs_awaited
+      - papers_out
       properties:
-        as_of:
-          $ref: "#/components/schemas/DateTime"
-          description: When the least recently updated stairwell was entered.
-        coverage:
-          $ref: "#/components/schemas/Coverage"
-          description: |-
-            `complete` if every stairwell's ticks were entered, `partial` if `took_part` is a lower
-            bound, and `unknown` if so much is missing that it should not be shown as the turnout.
-        stairs_awaited:
+        papers_out:
           type: integer
-          description: The number of stairwells whose ticks have yet to be entered.
+          format: int64
+          description: The number of other voters whose paper ballot has not come back. Some may be in a box too.
           minimum: 0
         ticked:
           type: integer
+          format: int64
           description: The number of voters in `took_part` who only have a tick.
           minimum: 0
         took_part:
@@ -56590,6 +56785,8 @@ components:
       - nobody_home
       - refused
       - come_back
+      - away
+      - declined
       - wants_paper
       - wants_help
       - wants_reminder
@@ -56646,6 +56843,88 @@ components:
           items:
             $ref: "#/components/schemas/Address"
           description: Up to five of the voter's other flats, with the main one first.
+    VoterHome:
+      type: object
+      description: A voter's home, with its state, slip and visits.
+      required:
+      - number
+      - building
+      - stair
+      - room
+      - name
+      - other_flats
+      - state
+      - marks
+      - delivery
+      - visits
+      properties:
+        action:
+          $ref: "#/components/schemas/HomeAction"
+          description: Missing if there is nothing to do.
+        building:
+          type: string
+        delivered_at:
+          $ref: "#/components/schemas/DateTime"
+          description: When the valid slip was handed over.
+        deliverer:
+          type: string
+          description: The name of the person who delivered the slip.
+        delivery:
+          $ref: "#/components/schemas/SlipDeliveryState"
+          description: The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
+        is_owner_unknown:
+          type: boolean
+          description: |-
+            Whether an unknown owner or an heir has to register before voting. If so, `name` is a
+            placeholder.
+        is_tick_locked:
+          type: boolean
+          description: Whether its tick cannot be removed, because voting has ended since it was entered.
+        marks:
+          type: array
+          items:
+            $ref: "#/components/schemas/HomeMark"
+        name:
+          type: string
+          description: Masked name.
+        number:
+          type: integer
+          format: int64
+          description: The voter's number on the roll.
+        other_flats:
+          type: array
+          items:
+            $ref: "#/components/schemas/Address"
+          description: Up to five of the voter's other flats, which share this ballot.
+        registration:
+          $ref: "#/components/schemas/HomeRegistration"
+          description: Missing once the home has taken part.
+        requests:
+          type: array
+          items:
+            $ref: "#/components/schemas/DoorRequest"
+          description: The owner's outstanding online requests. Voting does not close a request.
+        room:
+          type: string
+          example: "501"
+        serial:
+          type: string
+          description: The serial on the slip's stub. For a replacement slip, it is missing until voting has ended.
+        slip:
+          type: string
+          description: The id of the voter's printed slip that is currently valid.
+        stair:
+          type: string
+        state:
+          $ref: "#/components/schemas/HomeState"
+        visits:
+          type: array
+          items:
+            $ref: "#/components/schemas/Visit"
+          description: The visits, oldest first, without withdrawn ones.
+        wish:
+          $ref: "#/components/schemas/VisitOutcome"
+          description: "`wants_paper` or `wants_help`, if the home asked for it at a visit and has not got it yet."
     VoterInPoll:
       type: object
       description: The status of a flat's owner in a poll.
@@ -56709,6 +56988,12 @@ components:
           - "null"
           format: int64
           description: A voter's number on the roll.
+        numbers:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: Several voters' numbers on the roll.
         stair:
           type:
           - string
@@ -56728,7 +57013,7 @@ components:
       properties:
         because:
           type: string
-          description: Why the owners agree to let the service generate the credentials.
+          description: The note on why the service generates the credentials, if one was given.
         changed_phones:
           type: integer
           format: int64
@@ -56772,6 +57057,11 @@ components:
       - entitled
       - needed
       properties:
+        area_is_rounded:
+          type: boolean
+          description: |-
+            Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
+            and for staff with a conflict of interest.
         entitled:
           $ref: "#/components/schemas/Counted"
         estimate:

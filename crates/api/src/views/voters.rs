@@ -196,6 +196,6 @@ pub struct VoterQuery {
 impl From<VoterQuery> for VoterFilter {
     fn from(filter: VoterQuery) -> Self {
         let VoterQuery { building, stair, number, numbers } = filter;
-        Self { building, stair, number, numbers }
+        Self { building, stair, number, numbers: numbers.into_iter().collect() }
     }
 }

@@ -2331,30 +2331,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/communities/{community}/polls/{poll}/doors": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /**
-         * List the households with their slips and visits.
-         * @description The list never shows who has voted online. Canvassers get only their assigned buildings.
-         *
-         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        get: operations["slips_list_doors"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/communities/{community}/polls/{poll}/doors/lists": {
         parameters: {
             query?: never;
@@ -2363,11 +2339,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get printable lists of households by stairwell (上门名单).
-         * @description They leave out the voters that the list of households gives as `returned`. Canvassers get only
-         *     their assigned buildings.
+         * Get the list of homes for printing (上门名单).
+         * @description It bears the caller's name, and is recorded in the audit log. Canvassers cannot print it.
          *
-         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`.
          *
          *     **Read-only tokens:** not accepted.
          */
@@ -2648,6 +2623,105 @@ export interface paths {
          *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_go_back"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/homes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the homes, each with its state and next action.
+         * @description There is one row for each voter, and it never shows a choice. Use `state=open` for the homes
+         *     that have neither taken part nor been seen at a box. Canvassers get only their own buildings, and
+         *     no spreadsheet.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        get: operations["slips_list_homes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/homes/deliveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record the delivery of several homes' slips.
+         * @description Homes without an undelivered printed slip are skipped. Neither the caller nor the person who
+         *     delivered the slips can approve these owners afterwards.
+         *
+         *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        post: operations["slips_deliver_to_homes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/homes/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Count the homes in each state.
+         * @description Canvassers get only their own buildings.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        get: operations["slips_summarise_homes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the phone numbers of a home whose next action is `call`.
+         * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
+        post: operations["slips_look_up_numbers"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3791,7 +3865,8 @@ export interface paths {
          * Get the paper ballots that were issued and not yet returned, as printable pages.
          * @description Each A4 page has a label with the serial and the voter's address. The label is cut off and put
          *     on the envelope. The ballot below it shows only the questions and the area. A signed ballot keeps
-         *     its label, and needs no envelope. Only the poll's tellers may do this.
+         *     its label, and needs no envelope. If an owner asked for a postal ballot and staff have approved
+         *     her, a cover sheet with her address comes first. Only the poll's tellers may do this.
          *
          *     **Roles:** `teller`.
          *
@@ -4773,32 +4848,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /**
-         * List each voter's slip with its delivery records.
-         * @description The list shows which slips are still to be delivered, and serves as proof of delivery for the
-         *     others. Canvassers get only their assigned buildings. The `open` filter excludes households that
-         *     were `served` with a paper ballot or a public notice instead.
-         *
-         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        get: operations["slips_list"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back": {
         parameters: {
             query?: never;
@@ -5075,21 +5124,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /**
-         * List the flats that were ticked at a ballot box, by stairwell.
-         * @description An owner of several flats is listed under each. Canvassers get only their assigned buildings.
-         *
-         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
-         *
-         *     **Read-only tokens:** not accepted.
-         */
-        get: operations["voting_list_ticks"];
+        get?: never;
         put?: never;
         /**
          * Enter one stairwell's ticks from the list at a ballot box.
-         * @description Send a stairwell without ticks too, so that the estimate of turnout becomes complete. Ticks can
-         *     be entered from the start of voting until somebody states how many envelopes a box held. Those
-         *     entered during voting cannot be removed once it has ended.
+         * @description Ticks can be entered from the start of voting until somebody states how many envelopes a box
+         *     held. Those entered during voting cannot be removed once it has ended.
          *
          *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
          *
@@ -5383,25 +5423,25 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/communities/{community}/polls/{poll}/voter-requests": {
+    "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/approve-address": {
         parameters: {
             query?: never;
             header?: never;
             path?: never;
             cookie?: never;
         };
+        get?: never;
+        put?: never;
         /**
-         * List the pending requests for paper ballots and new slips.
-         * @description This list is for the staff who deliver slips. Canvassers see only the requests from their
-         *     assigned buildings.
+         * Approve the address to which a paper ballot is posted.
+         * @description Anybody can leave an address for any flat. First ask the owner in person, by video, or by calling
+         *     a number that came with the roll. Her ballot then prints with this address.
          *
          *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
          *
-         *     **Read-only tokens:** accepted.
+         *     **Read-only tokens:** not accepted.
          */
-        get: operations["voting_list_requests"];
-        put?: never;
-        post?: never;
+        post: operations["voting_approve_address"];
         delete?: never;
         options?: never;
         head?: never;
@@ -11785,6 +11825,12 @@ export interface components {
             /** @description The stairwell (单元). Empty if there is none. */
             stair: string;
         };
+        /** @description An address that the owner has confirmed. */
+        AddressApproval: {
+            /** @description The address, exactly as the request has it. */
+            address: string;
+            method: components["schemas"]["LiveMethod"];
+        };
         /** @description A draft entry with all rules that polls have adopted since the rules were last posted. */
         AdoptedRules: {
             text: string;
@@ -13247,7 +13293,7 @@ export interface components {
             tracker?: string;
         };
         /** @enum {string} */
-        Coverage: "unknown" | "partial" | "complete";
+        Coverage: "unknown" | "partial";
         /** @description A request that was recorded. */
         CreatedOwnRequest: {
             request: components["schemas"]["OwnRequest"];
@@ -13450,67 +13496,25 @@ export interface components {
             subject: string;
             title: components["schemas"]["Words"];
         };
-        /** @description A voter's household, with its slip and visits. */
-        Door: {
-            building: string;
-            /** @description The name of the person who delivered the slip. */
-            deliverer?: string;
-            /**
-             * @description Whether an unknown owner or an heir has to register before voting. If so, `name` is a
-             *     placeholder.
-             */
-            is_owner_unknown?: boolean;
-            /** @description Masked name. */
-            name: string;
-            /**
-             * Format: int64
-             * @description The voter's number on the roll.
-             */
-            number: number;
-            /** @description The owner's outstanding online requests. Voting does not close a request. */
-            requests?: components["schemas"]["DoorRequest"][];
-            /** @example 501 */
-            room: string;
-            /** @description The serial on the slip's stub. For a replacement slip, it is missing until voting has ended. */
-            serial?: string;
-            /** @description The id of the voter's printed slip that is currently valid. */
-            slip?: string;
-            stair: string;
-            /** @description The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot. */
-            state: components["schemas"]["SlipDeliveryState"];
-            /** @description The visits, oldest first, without withdrawn ones. */
-            visits: components["schemas"]["Visit"][];
-        };
-        /** @description All the data that a phone needs to work offline. */
-        DoorList: {
-            /** @description The households, in the order of the roll. */
-            doors: components["schemas"]["Door"][];
-            /** @description The server time, which a phone uses to correct its own clock. */
-            now: components["schemas"]["DateTime"];
-            /** @description Whether the poll is on paper only. Visits then cannot record a delivery. */
-            paper_only?: boolean;
-            photo_rule: components["schemas"]["PhotoRule"];
-            /**
-             * @description The numbers of the voters who need no reminder, because they were ticked at a ballot box or,
-             *     in a paper-only poll, have handed in their ballot. Present only while boxes are in use.
-             */
-            returned?: number[];
-            /** @description The flats of owners who have several. */
-            shared_flats?: components["schemas"]["VoterFlat"][];
-            /**
-             * @description The number of households that could not be reached and are not yet listed in a public
-             *     notice.
-             */
-            unreachable: number;
-        };
         /** @description A request for a new slip or a paper ballot. */
         DoorRequest: {
             /** @description Whether the owner is away and expects a call instead of a visit. */
             away: boolean;
             /** @description The time by which the owner was promised a visit or a call. */
             due: components["schemas"]["DateTime"];
+            /** @description Whether staff have approved an address to post the ballot to. */
+            has_address: boolean;
+            id: string;
+            since: components["schemas"]["DateTime"];
             state: components["schemas"]["RequestState"];
             wants: components["schemas"]["VoterWants"];
+            /** @description The kinds of help that were asked for. `sms`, `post` and `proxy` come with a phone number. */
+            ways: components["schemas"]["RequestedMethod"][];
+            /**
+             * @description Whether the request was made with the voter's slip. If not, anybody could have typed the
+             *     address, so ask the owner before replacing the slip.
+             */
+            with_slip: boolean;
         };
         /** @description One of a voter's valid envelopes. */
         DoubleEnvelope: {
@@ -14305,6 +14309,8 @@ export interface components {
              */
             year: number;
         };
+        /** @enum {string} */
+        HomeAction: "deliver_slip" | "replace_slip" | "print_paper" | "replace_paper" | "hand_over_paper" | "tick" | "answer_request" | "review" | "call" | "remind" | "visit";
         /** @description Tells an owner that staff voided or replaced a ballot in their name. */
         HomeBallotNote: {
             en: string;
@@ -14325,6 +14331,20 @@ export interface components {
             takes_lines: boolean;
             title: string;
         };
+        /** @enum {string} */
+        HomeMark: "away" | "undelivered" | "requested" | "wished" | "hindered";
+        /** @description The registration that says most about a home. */
+        HomeRegistration: {
+            /** @description Why its approval does not open this poll's ballot. */
+            hindrance?: components["schemas"]["Words"];
+            /** @description Whether the owner cannot get her slip, and so needs two live approvals. */
+            no_slip: boolean;
+            /** @description The claim's reference number. Missing for a check that was made without a registration. */
+            number?: string;
+            rejection?: components["schemas"]["ClaimRejectionReason"];
+            /** @description When it was decided or, until then, sent. */
+            since: components["schemas"]["DateTime"];
+        };
         /** @description A summary of the latest response for an owner's flats. */
         HomeResponse: {
             /** @description How many of these comments have an answer. */
@@ -14342,6 +14362,8 @@ export interface components {
             left_out: boolean;
             withdrawn: boolean;
         };
+        /** @enum {string} */
+        HomeState: "took_part" | "seen_at_box" | "wants_paper" | "has_paper" | "in_review" | "registered" | "needs_call" | "photo_rejected" | "delivered" | "waiting";
         /** @description One of an owner's units. */
         HomeUnit: {
             address: components["schemas"]["Address"];
@@ -14353,6 +14375,37 @@ export interface components {
             /** @description The masked names of the other right holders. */
             co_owners: string[];
             purpose: components["schemas"]["UnitUse"];
+        };
+        /** @description A stairwell (单元). */
+        HomesStair: {
+            building: string;
+            stair: string;
+        };
+        /** @description The counts of the homes that the caller may see, and what a phone needs to work offline. */
+        HomesSummary: {
+            /** @description The number of homes with each `mark`. */
+            marks: {
+                [key: string]: number;
+            };
+            /** @description The server time, which a phone uses to correct its own clock. */
+            now: components["schemas"]["DateTime"];
+            /** @description Whether the poll is on paper only. Visits then cannot record a delivery. */
+            paper_only: boolean;
+            participation: components["schemas"]["ParticipationShown"];
+            photo_rule: components["schemas"]["PhotoRule"];
+            /** @description The flats of owners who have several. */
+            shared_flats: components["schemas"]["VoterFlat"][];
+            stairs: components["schemas"]["HomesStair"][];
+            /** @description The number of homes in each `state`. */
+            states: {
+                [key: string]: number;
+            };
+            /** @description Ticks can be changed only at the stage `entering`. */
+            tick_stage: components["schemas"]["TickStage"];
+            /** @description The numbers of the voters whose next action is `print_paper`. */
+            to_print: number[];
+            /** @description The number of homes that could not be reached, and are not in a public notice yet. */
+            unreachable: number;
         };
         /** @description Where a frozen notice has been posted so far. */
         Hung: {
@@ -15917,6 +15970,12 @@ export interface components {
             id: string;
             /** @description Whether staff have checked these owners. A new namesake reopens the question. */
             is_answered: boolean;
+            /**
+             * @description Whether the question is open and can be answered `same` without asking the owners. They all
+             *     share a phone number that the roll lists under at most two names, and at most one of them
+             *     has an ID number.
+             */
+            is_likely_same: boolean;
             /** @description The full name. */
             name: string;
             /** @description The people whom the roll currently counts under this name. */
@@ -16192,6 +16251,14 @@ export interface components {
             /** @description The new cell text, parsed like a cell of the file. An empty string clears the cell. */
             text?: string | null;
         };
+        /** @description The delivery of several homes' slips. */
+        NewDeliveries: {
+            /** @description The account that delivered the slips. Defaults to the caller. */
+            by?: string | null;
+            how: components["schemas"]["HandedHow"];
+            /** @description The voters' numbers. */
+            voters: number[];
+        };
         /** @description A delivery to be recorded. */
         NewDelivery: {
             /**
@@ -16252,6 +16319,11 @@ export interface components {
              *     name.
              */
             name?: string | null;
+            /**
+             * @description A poll that is not counted yet, if the role is `canvasser`. Accepting the link then also
+             *     appoints the canvasser for it, so only the chair may set this.
+             */
+            poll?: string | null;
             /** @description Whether the person works for the property management company. */
             property_staff?: boolean;
             /**
@@ -16709,6 +16781,8 @@ export interface components {
         };
         /** @description A request for a slip or a paper ballot. Identify the household with either `unit` or `session`. */
         NewOwnRequest: {
+            /** @description For `post`: where to send the ballot. Staff use it once they have checked with the owner. */
+            address?: string | null;
             /**
              * @description The number for staff to call back: a mobile number, or an international number starting with
              *     `+`. Required for `sms`, `post` and `proxy`, and not allowed otherwise.
@@ -17118,11 +17192,8 @@ export interface components {
             /** @enum {string} */
             made_by: "authority";
         } | {
-            /**
-             * @description Why the owners agree to let the service generate the credentials. This reason is
-             *     published.
-             */
-            because: string;
+            /** @description An optional note on why the service generates the credentials. Only staff see it. */
+            because?: string | null;
             /** @enum {string} */
             made_by: "service";
         };
@@ -17387,6 +17458,10 @@ export interface components {
         NoticeKind: "group_formed" | "roll" | "draft_rules" | "candidate_method" | "call_for_candidates" | "candidates" | "meeting" | "voting_opens" | "reminder" | "extension" | "counting" | "result" | "first_committee_meeting" | "filing" | "correction";
         /** @enum {string} */
         NoticePartName: "title" | "salutation" | "legal_basis" | "matter" | "time_window" | "place_and_way" | "counting_rules" | "effect_of_silence" | "objections" | "annexes" | "signature" | "date";
+        /** @description The numbers that came with the roll. There may be none. */
+        NumbersToCall: {
+            phones: string[];
+        };
         /** @description When and how a ballot was cast. The choices on it remain secret. */
         ObjectedBallot: {
             /**
@@ -17504,8 +17579,6 @@ export interface components {
         };
         /** @description The turnout of one stairwell (单元). */
         OfStair: {
-            /** @description Present and true if its ticks have yet to be entered, so that `estimated` may be too low. */
-            awaits_ticks?: boolean;
             building: string;
             /** @description The names of the canvassers assigned to this building. */
             canvassers: string[];
@@ -17513,7 +17586,7 @@ export interface components {
             estimated?: components["schemas"]["Counted"];
             /**
              * Format: int64
-             * @description The number of voters whose valid slip was delivered (已送达).
+             * @description The number of voters whose valid slip or paper ballot was delivered (已送达).
              */
             handed_over: number;
             stair: string;
@@ -18707,6 +18780,11 @@ export interface components {
             /** @description The participants, in the order of the roll. */
             voters: components["schemas"]["Page_RollVoter"];
         };
+        /**
+         * @description What the list of homes shows to this caller.
+         * @enum {string}
+         */
+        ParticipationShown: "shown" | "not_announced" | "conflict";
         /** @description A legal period that has begun. */
         PeriodShown: {
             began: components["schemas"]["DateTime"];
@@ -19423,6 +19501,8 @@ export interface components {
             overrides: components["schemas"]["OverrideShown"][];
             /** @description Whether owners vote only on paper. */
             paper_only?: boolean;
+            /** @description Whether staff can see which homes have taken part. They never see a secret choice. */
+            participation_visible?: boolean;
             /** @description Legal periods that have begun. */
             periods: components["schemas"]["PeriodShown"][];
             /** @description Whether local law requires each flat's choice to be posted from the signed ballots. */
@@ -20018,6 +20098,11 @@ export interface components {
             /** @description The tracker (查票码): the ballot's SHA-256 digest, encoded in base64. */
             tracker: string;
         };
+        /** @description The deliveries that were recorded. */
+        RecordedDeliveries: {
+            /** @description The ids with which each can be taken back. */
+            deliveries: string[];
+        };
         /** @description A link to the real-name service's page. */
         Referred: {
             /** @description The external service's URL, which the voter opens. */
@@ -20181,6 +20266,9 @@ export interface components {
         };
         /** @description A number to call back. Anybody can leave one, so check who answers. */
         RequestCallback: {
+            /** @description Where the caller wants the paper ballot posted. */
+            address?: string;
+            is_address_approved: boolean;
             phone: string;
             way: components["schemas"]["RequestedMethod"];
         };
@@ -20188,6 +20276,8 @@ export interface components {
         RequestCallbacks: {
             /** @description Oldest first. */
             callbacks: components["schemas"]["RequestCallback"][];
+            /** @description The roll's numbers. Only a call to one of these can approve an address. */
+            numbers_to_call: string[];
         };
         /** @enum {string} */
         RequestState: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
@@ -20745,6 +20835,11 @@ export interface components {
         };
         /** @description The turnout of a poll that is open. */
         RunningTurnout: {
+            /**
+             * @description Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
+             *     and for staff with a conflict of interest.
+             */
+            area_is_rounded?: boolean;
             entitled: components["schemas"]["Counted"];
             estimate?: components["schemas"]["TurnoutEstimate"];
             /** @description The minimum turnout for a valid vote. */
@@ -21398,20 +21493,6 @@ export interface components {
             building: string;
             stair: string;
         };
-        /** @description The ticks of one stairwell. */
-        StairTicks: {
-            building: string;
-            /** @description When its ticks were last entered. */
-            entered_at?: components["schemas"]["DateTime"];
-            flats: components["schemas"]["VoterFlat"][];
-            /** @description Whether the estimate is incomplete until its ticks are entered. */
-            is_awaited: boolean;
-            /** @description The ticked voters who cannot be unticked, because voting has ended since. */
-            locked: number[];
-            stair: string;
-            /** @description The numbers of the ticked voters. */
-            ticked: number[];
-        };
         /** @description Turnout of all stairwells that the caller may see. */
         Stairs: {
             estimate?: components["schemas"]["TurnoutEstimate"];
@@ -21499,6 +21580,7 @@ export interface components {
              * @example 2027-03-27T16:00:00Z
              */
             closes: string;
+            made_by?: components["schemas"]["CredentialMaker"] | null;
             /**
              * Format: date-time
              * @example 2027-03-20T01:00:00Z
@@ -22102,12 +22184,6 @@ export interface components {
         TheSession: {
             session: string;
         };
-        /** @description The ticks of all stairwells that the caller may see. */
-        TickList: {
-            /** @description Ticks can be changed only at the stage `entering`. */
-            stage: components["schemas"]["TickStage"];
-            stairs: components["schemas"]["StairTicks"][];
-        };
         /** @enum {string} */
         TickStage: "no_boxes" | "before_voting" | "entering" | "boxes_opened" | "boxes_emptied";
         /**
@@ -22295,12 +22371,6 @@ export interface components {
         /** @description The turnout by day. */
         TurnoutDays: {
             /**
-             * Format: date
-             * @description The last day on which a stairwell's ticks were entered for the first time. Until then,
-             *     `estimated` was catching up, so only later days show the pace of voting.
-             */
-            caught_up_on?: string;
-            /**
              * @description One entry per day, from the opening until today or the end of voting. The last entry is the
              *     total turnout.
              */
@@ -22308,20 +22378,19 @@ export interface components {
             entitled: components["schemas"]["Counted"];
         };
         /**
-         * @description Turnout including the envelopes in ballot boxes, judging by the ticks that staff entered. It is
-         *     present only while boxes may hold unrecorded votes, and never affects the count.
+         * @description Turnout including the homes that were seen at a ballot box. It is present only while boxes may
+         *     hold unrecorded votes, and never affects the count.
          */
         TurnoutEstimate: {
-            /** @description When the least recently updated stairwell was entered. */
-            as_of?: components["schemas"]["DateTime"];
             /**
-             * @description `complete` if every stairwell's ticks were entered, `partial` if `took_part` is a lower
-             *     bound, and `unknown` if so much is missing that it should not be shown as the turnout.
+             * Format: int64
+             * @description The number of other voters whose paper ballot has not come back. Some may be in a box too.
              */
-            coverage: components["schemas"]["Coverage"];
-            /** @description The number of stairwells whose ticks have yet to be entered. */
-            stairs_awaited: number;
-            /** @description The number of voters in `took_part` who only have a tick. */
+            papers_out: number;
+            /**
+             * Format: int64
+             * @description The number of voters in `took_part` who only have a tick.
+             */
             ticked: number;
             /** @description The recorded voters and the ticked ones, each counted once. */
             took_part: components["schemas"]["Counted"];
@@ -22491,7 +22560,7 @@ export interface components {
          * @description The outcome of a visit. The first three deliver the slip. `wish_met`: the requested paper ballot or help was provided.
          * @enum {string}
          */
-        VisitOutcome: "in_person" | "household" | "letterbox" | "nobody_home" | "refused" | "come_back" | "wants_paper" | "wants_help" | "wants_reminder" | "wish_met";
+        VisitOutcome: "in_person" | "household" | "letterbox" | "nobody_home" | "refused" | "come_back" | "away" | "declined" | "wants_paper" | "wants_help" | "wants_reminder" | "wish_met";
         /** @description A voided ballot. */
         Voided: {
             /**
@@ -22522,6 +22591,51 @@ export interface components {
             number: number;
             /** @description Up to five of the voter's other flats, with the main one first. */
             others: components["schemas"]["Address"][];
+        };
+        /** @description A voter's home, with its state, slip and visits. */
+        VoterHome: {
+            /** @description Missing if there is nothing to do. */
+            action?: components["schemas"]["HomeAction"];
+            building: string;
+            /** @description When the valid slip was handed over. */
+            delivered_at?: components["schemas"]["DateTime"];
+            /** @description The name of the person who delivered the slip. */
+            deliverer?: string;
+            /** @description The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot. */
+            delivery: components["schemas"]["SlipDeliveryState"];
+            /**
+             * @description Whether an unknown owner or an heir has to register before voting. If so, `name` is a
+             *     placeholder.
+             */
+            is_owner_unknown?: boolean;
+            /** @description Whether its tick cannot be removed, because voting has ended since it was entered. */
+            is_tick_locked?: boolean;
+            marks: components["schemas"]["HomeMark"][];
+            /** @description Masked name. */
+            name: string;
+            /**
+             * Format: int64
+             * @description The voter's number on the roll.
+             */
+            number: number;
+            /** @description Up to five of the voter's other flats, which share this ballot. */
+            other_flats: components["schemas"]["Address"][];
+            /** @description Missing once the home has taken part. */
+            registration?: components["schemas"]["HomeRegistration"];
+            /** @description The owner's outstanding online requests. Voting does not close a request. */
+            requests?: components["schemas"]["DoorRequest"][];
+            /** @example 501 */
+            room: string;
+            /** @description The serial on the slip's stub. For a replacement slip, it is missing until voting has ended. */
+            serial?: string;
+            /** @description The id of the voter's printed slip that is currently valid. */
+            slip?: string;
+            stair: string;
+            state: components["schemas"]["HomeState"];
+            /** @description The visits, oldest first, without withdrawn ones. */
+            visits: components["schemas"]["Visit"][];
+            /** @description `wants_paper` or `wants_help`, if the home asked for it at a visit and has not got it yet. */
+            wish?: components["schemas"]["VisitOutcome"];
         };
         /** @description The status of a flat's owner in a poll. */
         VoterInPoll: {
@@ -22560,11 +22674,13 @@ export interface components {
              * @description A voter's number on the roll.
              */
             number?: number | null;
+            /** @description Several voters' numbers on the roll. */
+            numbers?: number[];
             stair?: string | null;
         };
         /** @description The frozen voter list of a poll. */
         VotersShown: {
-            /** @description Why the owners agree to let the service generate the credentials. */
+            /** @description The note on why the service generates the credentials, if one was given. */
             because?: string;
             /**
              * Format: int64
@@ -22593,6 +22709,11 @@ export interface components {
         };
         /** @description The turnout during voting. */
         VotingNow: {
+            /**
+             * @description Whether the areas that took part are rounded down to 5% of the roll. They are for canvassers,
+             *     and for staff with a conflict of interest.
+             */
+            area_is_rounded?: boolean;
             entitled: components["schemas"]["Counted"];
             estimate?: components["schemas"]["TurnoutEstimate"];
             /**
@@ -23396,6 +23517,8 @@ export interface operations {
                             above_vote: boolean;
                             /** @description Whether a later correction replaces this item. */
                             corrected: boolean;
+                            /** @description Present and true if this entry corrects an earlier one, which often has the same title. */
+                            correction?: boolean;
                             digest: string;
                             /** @description The entry's id. Missing for a poll's notice. */
                             id?: string;
@@ -24469,6 +24592,8 @@ export interface operations {
                             invited_by?: string | null;
                             /** @description The name of the invited person, if given. */
                             name?: string;
+                            /** @description The poll to which an invited canvasser is appointed. */
+                            poll?: string;
                             role: components["schemas"]["InvitedRole"];
                             state: components["schemas"]["InvitationState"];
                         }[];
@@ -27859,43 +27984,20 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    slips_list_doors: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description All households */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["DoorList"];
-                };
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
     slips_print_lists: {
         parameters: {
             query?: {
                 /** @description Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`. */
                 building?: string;
-                /** @description Filters by stairwell. */
+                /** @description Filters by stairwell (单元). */
                 stair?: string;
+                /** @description Filters by the next action. */
+                action?: "deliver_slip" | "replace_slip" | "print_paper" | "replace_paper" | "hand_over_paper" | "tick" | "answer_request" | "review" | "call" | "remind" | "visit";
+                /** @description Only the homes with this mark. */
+                mark?: "away" | "undelivered" | "requested" | "wished" | "hindered";
+                state?: "took_part" | "seen_at_box" | "wants_paper" | "has_paper" | "in_review" | "registered" | "needs_call" | "photo_rejected" | "delivered" | "waiting";
+                /** @description Whether to leave out the homes that have taken part or were seen at a box. */
+                open?: boolean;
             };
             header?: never;
             path: {
@@ -28334,6 +28436,216 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
             428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    slips_list_homes: {
+        parameters: {
+            query?: {
+                /** @description Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`. */
+                building?: string;
+                /** @description Filters by stairwell (单元). */
+                stair?: string;
+                /** @description Filters by the next action. */
+                action?: "deliver_slip" | "replace_slip" | "print_paper" | "replace_paper" | "hand_over_paper" | "tick" | "answer_request" | "review" | "call" | "remind" | "visit";
+                /** @description Only the homes with this mark. */
+                mark?: "away" | "undelivered" | "requested" | "wished" | "hindered";
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                q?: string;
+                /** @description Only rows in this state: `open`, `took_part`, `seen_at_box`, `wants_paper`, `has_paper`, `in_review`, `registered`, `needs_call`, `photo_rejected`, `delivered`, `waiting`, `all`. */
+                state?: string;
+                /** @description The sort order: `voter`. The default is `voter`. */
+                order?: string;
+                /** @description Whether to include the total number of matching rows. */
+                count?: boolean;
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
+                cursor?: string;
+                /** @description The page size, from 1 to 200. Defaults to 50. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page, in the order of the roll; or all matching rows as `.xlsx`, if `Accept` asks for it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The total number of matching rows, if `count=true` was sent. */
+                        count?: number;
+                        /** @description The items, in the requested order. */
+                        items: {
+                            /** @description Missing if there is nothing to do. */
+                            action?: components["schemas"]["HomeAction"];
+                            building: string;
+                            /** @description When the valid slip was handed over. */
+                            delivered_at?: components["schemas"]["DateTime"];
+                            /** @description The name of the person who delivered the slip. */
+                            deliverer?: string;
+                            /** @description The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot. */
+                            delivery: components["schemas"]["SlipDeliveryState"];
+                            /**
+                             * @description Whether an unknown owner or an heir has to register before voting. If so, `name` is a
+                             *     placeholder.
+                             */
+                            is_owner_unknown?: boolean;
+                            /** @description Whether its tick cannot be removed, because voting has ended since it was entered. */
+                            is_tick_locked?: boolean;
+                            marks: components["schemas"]["HomeMark"][];
+                            /** @description Masked name. */
+                            name: string;
+                            /**
+                             * Format: int64
+                             * @description The voter's number on the roll.
+                             */
+                            number: number;
+                            /** @description Up to five of the voter's other flats, which share this ballot. */
+                            other_flats: components["schemas"]["Address"][];
+                            /** @description Missing once the home has taken part. */
+                            registration?: components["schemas"]["HomeRegistration"];
+                            /** @description The owner's outstanding online requests. Voting does not close a request. */
+                            requests?: components["schemas"]["DoorRequest"][];
+                            /** @example 501 */
+                            room: string;
+                            /** @description The serial on the slip's stub. For a replacement slip, it is missing until voting has ended. */
+                            serial?: string;
+                            /** @description The id of the voter's printed slip that is currently valid. */
+                            slip?: string;
+                            stair: string;
+                            state: components["schemas"]["HomeState"];
+                            /** @description The visits, oldest first, without withdrawn ones. */
+                            visits: components["schemas"]["Visit"][];
+                            /** @description `wants_paper` or `wants_help`, if the home asked for it at a visit and has not got it yet. */
+                            wish?: components["schemas"]["VisitOutcome"];
+                        }[];
+                        /**
+                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
+                         *     page.
+                         */
+                        next?: string;
+                    };
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    slips_deliver_to_homes: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewDeliveries"];
+            };
+        };
+        responses: {
+            /** @description Recorded */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordedDeliveries"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    slips_summarise_homes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The counts */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HomesSummary"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    slips_look_up_numbers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The voter's number on the roll. */
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The numbers */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NumbersToCall"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -31531,10 +31843,7 @@ export interface operations {
                 /** @description Whether to print a signature list before each stairwell's ballots. */
                 lists?: boolean;
             };
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
+            header?: never;
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -34205,88 +34514,6 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    slips_list: {
-        parameters: {
-            query?: {
-                /** @description Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`. */
-                building?: string;
-                /** @description Filters by stairwell (单元). */
-                stair?: string;
-                /** @description Whether to list only the slips that still have to be delivered. */
-                waiting?: boolean;
-                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
-                q?: string;
-                /** @description Only rows in this state: `open`, `waiting`, `handed_over`, `sent`, `served`, `not_sent`, `void`, `all`. */
-                state?: string;
-                /** @description The sort order: `voter`, `newest`. The default is `voter`. */
-                order?: string;
-                /** @description Whether to include the total number of matching rows. */
-                count?: boolean;
-                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
-                cursor?: string;
-                /** @description The page size, from 1 to 200. Defaults to 50. */
-                limit?: number;
-            };
-            header?: never;
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description A page, in the order of the roll; or all matching rows as `.xlsx`, if `Accept` asks for it */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": {
-                        /** @description The total number of matching rows, if `count=true` was sent. */
-                        count?: number;
-                        /** @description The items, in the requested order. */
-                        items: {
-                            /** @description The address in `room`, split into its components. */
-                            address: components["schemas"]["Address"];
-                            building: string;
-                            /** @description All delivery records of this voter, including earlier slips and records marked as wrong. */
-                            deliveries: components["schemas"]["DeliveryListed"][];
-                            /** @description Masked name. */
-                            name: string;
-                            /**
-                             * Format: int64
-                             * @description The voter's number on the roll.
-                             */
-                            number: number;
-                            room: string;
-                            stair: string;
-                            /**
-                             * @description `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
-                             *     or `void` (and not replaced).
-                             */
-                            state: components["schemas"]["SlipDeliveryState"];
-                        }[];
-                        /**
-                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
-                         *     page.
-                         */
-                        next?: string;
-                    };
-                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            422: components["responses"]["UnprocessableContent"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
     slips_take_back: {
         parameters: {
             query?: never;
@@ -34911,36 +35138,6 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    voting_list_ticks: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /** @description The community's id. */
-                community: string;
-                /** @description The poll's id. */
-                poll: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description All stairwells */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["TickList"];
-                };
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooManyRequests"];
-            default: components["responses"]["OtherError"];
-        };
-    };
     voting_enter_ticks: {
         parameters: {
             query?: never;
@@ -35407,13 +35604,13 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The updated household */
+            /** @description The updated home */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Door"];
+                    "application/json": components["schemas"]["VoterHome"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -35478,13 +35675,13 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The updated household */
+            /** @description The updated home */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Door"];
+                    "application/json": components["schemas"]["VoterHome"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -35496,83 +35693,42 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    voting_list_requests: {
+    voting_approve_address: {
         parameters: {
-            query?: {
-                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
-                q?: string;
-                /** @description Only rows in this state: `paper`, `slip`, `all`. */
-                state?: string;
-                /** @description The sort order: `oldest`, `newest`. The default is `oldest`. */
-                order?: string;
-                /** @description Whether to include the total number of matching rows. */
-                count?: boolean;
-                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
-                cursor?: string;
-                /** @description The page size, from 1 to 200. Defaults to 50. */
-                limit?: number;
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
             };
-            header?: never;
             path: {
                 /** @description The community's id. */
                 community: string;
                 /** @description The poll's id. */
                 poll: string;
+                /** @description The request's id. */
+                request: string;
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddressApproval"];
+            };
+        };
         responses: {
-            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
-            200: {
+            /** @description Approved */
+            204: {
                 headers: {
                     [name: string]: unknown;
                 };
-                content: {
-                    "application/json": {
-                        /** @description The total number of matching rows, if `count=true` was sent. */
-                        count?: number;
-                        /** @description The items, in the requested order. */
-                        items: {
-                            building: string;
-                            /** @description The time by which the owner was promised a visit or a call. */
-                            due: components["schemas"]["DateTime"];
-                            id: string;
-                            /** @description Masked name. */
-                            name: string;
-                            /**
-                             * Format: int64
-                             * @description The voter's number.
-                             */
-                            number: number;
-                            room: string;
-                            since: components["schemas"]["DateTime"];
-                            stair: string;
-                            wants: components["schemas"]["VoterWants"];
-                            /**
-                             * @description The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
-                             *     include a phone number.
-                             */
-                            ways: components["schemas"]["RequestedMethod"][];
-                            /**
-                             * @description Whether the request was made with the voter's slip. If not, anybody could have typed the
-                             *     address, so ask the owner before replacing the slip.
-                             */
-                            with_slip: boolean;
-                        }[];
-                        /**
-                         * @description The `cursor` for the next page; use it with the same filter and order. Missing on the last
-                         *     page.
-                         */
-                        next?: string;
-                    };
-                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
-                };
+                content?: never;
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -35616,10 +35772,7 @@ export interface operations {
     voting_show_callbacks: {
         parameters: {
             query?: never;
-            header?: {
-                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
-                "Idempotency-Key"?: string;
-            };
+            header?: never;
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -35641,11 +35794,9 @@ export interface operations {
                     "application/json": components["schemas"]["RequestCallbacks"];
                 };
             };
-            400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -40872,6 +41023,8 @@ export interface operations {
                             invited_by?: string | null;
                             /** @description The name of the invited person, if given. */
                             name?: string;
+                            /** @description The poll to which an invited canvasser is appointed. */
+                            poll?: string;
                             role: components["schemas"]["InvitedRole"];
                             state: components["schemas"]["InvitationState"];
                         }[];
@@ -41715,6 +41868,8 @@ export interface operations {
                             above_vote: boolean;
                             /** @description Whether a later correction replaces this item. */
                             corrected: boolean;
+                            /** @description Present and true if this entry corrects an earlier one, which often has the same title. */
+                            correction?: boolean;
                             digest: string;
                             /** @description The entry's id. Missing for a poll's notice. */
                             id?: string;

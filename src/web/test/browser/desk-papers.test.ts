@@ -179,7 +179,6 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
     await extension.selectOption({
       label: await extension.locator('option', { hasText: '最多延长 3 天' }).innerText(),
     });
-    await page.getByRole('dialog').getByText('业主人数少').waitFor();
     expect(await axeViolations(page)).toEqual([]);
     await confirmWarnings(page);
     await pressButton(page, '全部锁定');

@@ -199,7 +199,7 @@ async fn print_sheet(
             ctx,
             access,
             &poll,
-            &VoterFilter { building, stair, number, numbers },
+            &VoterFilter { building, stair, number, numbers: numbers.into_iter().collect() },
             service.web_origin(),
         )?;
         let community = communities::get(ctx, access)?;

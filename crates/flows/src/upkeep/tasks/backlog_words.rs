@@ -28,8 +28,8 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 8] = [
         "Roles: people you removed have access again. Remove them, and repeat any password changes.",
     ],
     [
-        "如果办过当面核验：撤销过的又有效了，请在“核验记录”里重新撤销；新做的不见了，请通知业主重新核验。",
-        "ID checks: revoked checks are valid again, so revoke them under “ID checks”. Recent checks \
+        "如果办过当面核验：撤销过的又有效了，请在名册里那一户的页面上重新撤销；新做的不见了，请通知业主重新核验。",
+        "ID checks: revoked checks are valid again, so revoke them on each flat’s page. Recent checks \
          were lost, so ask those owners to be checked again.",
     ],
     [

@@ -7,7 +7,7 @@
 //! public credentials. If the service generates them, the vault encrypts them, each use is in the
 //! audit log, and they are deleted when the poll is final or cancelled.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::prelude::*;
 use yepiao_assembly::course::{CourseRefusal, Phase};
@@ -55,7 +55,7 @@ pub struct VoterFilter {
     /// Selects only the voter who has this number on the roll.
     pub number: Option<i64>,
     /// Selects only the voters with these numbers, unless it is empty.
-    pub numbers: Vec<i64>,
+    pub numbers: BTreeSet<i64>,
 }
 
 impl VoterFilter {
@@ -69,7 +69,7 @@ impl VoterFilter {
 
     /// Returns the refusal to use when the filter matches no voter. The refusal names the most
     /// specific field that is set.
-    pub(crate) const fn no_match_refusal(&self) -> Refusal {
+    pub(crate) fn no_match_refusal(&self) -> Refusal {
         let field = match (self.number, &self.stair) {
             (Some(_), _) => "number",
             _ if !self.numbers.is_empty() => "numbers",

@@ -2,7 +2,7 @@
 /** Shows how far turnout is from the quorum while voting is open. The lighter segments are the ballot boxes. */
 import { computed } from 'vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
-import { bilingual, t } from '../../i18n/index.ts';
+import { t } from '../../i18n/index.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { deadline } from '../calendar.ts';
 import { closeOf } from '../timeline/dates.ts';
@@ -16,16 +16,13 @@ const { progress } = defineProps<{ progress: Progress }>();
 const voting = computed(() => progress.timeline.voting);
 const closes = computed(() => closeOf(progress.poll));
 const sides = computed(() => (voting.value ? listStaffSides(voting.value) : []));
-const gap = computed(() => {
-  const { zh = '', en = '' } = (sides.value.find(({ isEnough }) => !isEnough) ?? sides.value[0])?.gap ?? {};
-  return bilingual(zh.replace('✓ ', ''), en.replace('✓ ', ''));
-});
+const weakerSide = computed(() => sides.value.find(({ isEnough }) => !isEnough) ?? sides.value[0]);
 </script>
 
 <template>
-  <section v-if="voting" class="card turnout-strip">
+  <section v-if="voting && weakerSide" class="card turnout-strip">
     <div class="grow">
-      <h2>{{ t(STRIP.tookPart(voting.took_part.people, gap)) }}</h2>
+      <h2>{{ t(STRIP.tookPart(voting.took_part.people, weakerSide.gap)) }}</h2>
       <p class="soft small">
         <template v-if="voting.estimate">{{ t(describeBoxes(voting.estimate)) }}</template>
         <template v-if="closes">{{ t(STRIP.endsAt(deadline(closes))) }}</template>
