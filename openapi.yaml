@@ -7323,6 +7323,7 @@ paths:
           - requested
           - wished
           - hindered
+          - void_paper
       - name: state
         in: query
         required: false
@@ -8094,6 +8095,7 @@ paths:
           - requested
           - wished
           - hindered
+          - void_paper
       - name: q
         in: query
         description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
@@ -41694,6 +41696,7 @@ components:
       - requested
       - wished
       - hindered
+      - void_paper
     HomeRegistration:
       type: object
       description: The registration that says most about a home.

@@ -53,3 +53,10 @@ it('the shortfall includes the boxes, and says how certain it is', () => {
   expect(describe(0, 1)).toEqual(['最多还差 4 人', '最多还差 4.00 ㎡']);
   expect(describe(0, 0, true)).toEqual(['还差 4 人', '最多还差 4.00 ㎡']);
 });
+
+it('a quorum that is on record stays certain when homes are seen at a box', () => {
+  const estimate = { took_part: { people: 7, area: 600 }, ticked: 1, papers_out: 0 };
+  const turnout = { took_part: { people: 6, area: 500 }, entitled: { people: 9, area: 900 }, estimate };
+
+  expect(listStaffSides(turnout).map(({ gap }) => gap.zh)).toEqual(['✓ 够了', '✓ 估计够了']);
+});

@@ -264,16 +264,16 @@ pub fn set_aside(conn: &mut Connection, id: &PaperId, reason: InvalidReason) -> 
 }
 
 /// Lists the papers of the voters with numbers in `from..=to` in the order of their issue, each as
-/// the voter's number and whether it was handed over.
+/// the voter's number, whether it was handed over, and its status if it has come back.
 pub fn list_issued_in_range(
     conn: &mut Connection,
     poll: &PollId,
     from: i64,
     to: i64,
-) -> Result<Vec<(i64, bool)>> {
+) -> Result<Vec<(i64, bool, Option<PaperStatus>)>> {
     let rows =
         papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.between(from, to));
-    let columns = (papers::number.assume_not_null(), papers::handed_at.is_not_null());
+    let columns = (papers::number.assume_not_null(), papers::handed_at.is_not_null(), papers::fate);
     Ok(rows.order(papers::issued_at).select(columns).load(conn)?)
 }
 

@@ -14332,7 +14332,7 @@ export interface components {
             title: string;
         };
         /** @enum {string} */
-        HomeMark: "away" | "undelivered" | "requested" | "wished" | "hindered";
+        HomeMark: "away" | "undelivered" | "requested" | "wished" | "hindered" | "void_paper";
         /** @description The registration that says most about a home. */
         HomeRegistration: {
             /** @description Why its approval does not open this poll's ballot. */
@@ -27994,7 +27994,7 @@ export interface operations {
                 /** @description Filters by the next action. */
                 action?: "deliver_slip" | "replace_slip" | "print_paper" | "replace_paper" | "hand_over_paper" | "tick" | "answer_request" | "review" | "call" | "remind" | "visit";
                 /** @description Only the homes with this mark. */
-                mark?: "away" | "undelivered" | "requested" | "wished" | "hindered";
+                mark?: "away" | "undelivered" | "requested" | "wished" | "hindered" | "void_paper";
                 state?: "took_part" | "seen_at_box" | "wants_paper" | "has_paper" | "in_review" | "registered" | "needs_call" | "photo_rejected" | "delivered" | "waiting";
                 /** @description Whether to leave out the homes that have taken part or were seen at a box. */
                 open?: boolean;
@@ -28450,7 +28450,7 @@ export interface operations {
                 /** @description Filters by the next action. */
                 action?: "deliver_slip" | "replace_slip" | "print_paper" | "replace_paper" | "hand_over_paper" | "tick" | "answer_request" | "review" | "call" | "remind" | "visit";
                 /** @description Only the homes with this mark. */
-                mark?: "away" | "undelivered" | "requested" | "wished" | "hindered";
+                mark?: "away" | "undelivered" | "requested" | "wished" | "hindered" | "void_paper";
                 /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `open`, `took_part`, `seen_at_box`, `wants_paper`, `has_paper`, `in_review`, `registered`, `needs_call`, `photo_rejected`, `delivered`, `waiting`, `all`. */

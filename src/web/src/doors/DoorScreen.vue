@@ -89,6 +89,7 @@ function handToOwner(slip: string): void {
       <b v-if="needsVisit(request)">{{ t(promisedBy(short(deadline(request.due)))) }}</b>
     </p>
     <p v-if="home.action === 'replace_slip' && !findRequest('slip')" class="panel warn">{{ t(TEXTS.noSlip) }}</p>
+    <p v-if="home.marks.includes('void_paper')" class="panel warn">{{ t(TEXTS.voidPaper) }}</p>
     <p v-if="home.action === 'hand_over_paper'" class="panel warn">{{ t(TEXTS.handOverPaper) }}</p>
 
     <template v-if="slipToDeliver">
@@ -143,10 +144,10 @@ function handToOwner(slip: string): void {
     <p v-if="home.deliverer && !home.visits.some(isDelivery)" class="visit">
       {{ t(labelled(TEXTS.deliverer, home.deliverer)) }}
     </p>
-    <p v-for="visit in home.visits" :key="visit.id" class="visit">
+    <p v-for="visit in [...home.visits].reverse()" :key="visit.id" class="visit">
       <VisitText :visit="visit" />
       <button v-if="isOwn(visit)" type="button" class="button" @click="emit('withdraw', visit.id)">
-        {{ t(TEXTS.undo) }}
+        {{ t(labelled(TEXTS.undo, OUTCOMES[visit.outcome])) }}
       </button>
     </p>
     <p v-if="canLoseSlip">

@@ -17,6 +17,7 @@ export function labelHome(home: Home): Bilingual {
   const { state, action, visits } = home;
   if (visits.some(({ conflicts }) => conflicts)) return TEXTS.conflictTag;
   if (isDone(home)) return STATES[state];
+  if (home.marks.includes('void_paper')) return TEXTS.voidPaperTag;
   if (home.wish) return OUTCOMES[home.wish];
 
   const dueItem = action && DUE_ITEMS[action];
@@ -35,7 +36,7 @@ export function findTodo({ isOpen }: Round, stair: Stair): { homes: Home[]; text
   const deliveries = isOpen ? [] : stair.filter(({ action }) => DELIVERIES.includes(action));
   if (deliveries.length > 0) return { homes: deliveries, text: toDeliver(deliveries.length) };
 
-  const homes = stair.filter(({ action }) => OWN_ACTIONS.includes(action));
+  const homes = stair.filter(({ action, marks }) => OWN_ACTIONS.includes(action) || marks.includes('void_paper'));
   return { homes, text: toFind(homes.length) };
 }
 

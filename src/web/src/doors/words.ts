@@ -108,6 +108,11 @@ export const TEXTS = {
       `This flat has no slip. Ask the ${chair.en} for a new one.`,
     ),
   ),
+  voidPaperTag: bilingual('选票作废了', 'Ballot rejected'),
+  voidPaper: bilingual(
+    '这一户交的选票作废了。请告诉业主，再找计票人补发一张。',
+    'This home’s ballot was rejected. Tell the owner, and ask a teller for a replacement.',
+  ),
   handOverPaper: bilingual(
     '纸质选票印好了，请找计票人领。送到以后，请计票人在截止以前登记。',
     'The paper ballot is printed. Collect it from a teller, who must record the hand-over before voting ends.',

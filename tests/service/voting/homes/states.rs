@@ -137,6 +137,32 @@ fn a_paper_ballot_is_printed_handed_over_seen_at_a_box_and_received(server: &Ser
     assert_eq!(read_row(poll, 2), "wants_paper replace_paper");
 }
 
+fn a_home_whose_envelope_was_rejected_gets_another_ballot(server: &Server) {
+    let desk = Desk::new(server, 2, &[], 2);
+    let (poll, chair) = (&desk.open.poll, &desk.open.poll.chair);
+
+    desk.takes(&desk.issue_for_box(0), "unsigned").ok(200);
+    assert_eq!(read_row(poll, 1), "has_paper replace_paper");
+    assert_eq!(poll.list_numbers(chair, "mark=void_paper"), [1]);
+
+    server.wait(1);
+    let issue = json!({ "voters": [{ "number": 1 }], "handed": true, "again": true });
+    desk.does(0, "issue", &issue).ok(200);
+    assert_eq!(read_row(poll, 1), "has_paper tick");
+    assert_eq!(poll.summarise_homes(chair)["marks"]["void_paper"], 0);
+}
+
+fn an_owner_who_was_sent_a_ballot_by_post_is_still_called(server: &Server) {
+    let desk = Desk::new(server, 2, &[], 2);
+    let poll = &desk.open.poll;
+    request_for(&desk.open, 1, &json!({ "way": "post", "phone": "13900002468" })).ok(201);
+
+    desk.issue_for_box(0);
+
+    assert_eq!(read_row(poll, 1), "has_paper call");
+    assert_eq!(poll.list_numbers(&poll.chair, "mark=away"), [1]);
+}
+
 fn a_ballot_that_was_printed_without_a_request_waits_to_be_handed_over(server: &Server) {
     let desk = Desk::new(server, 2, &[], 1);
     let poll = &desk.open.poll;
@@ -187,6 +213,8 @@ stories!(
     a_home_that_declined_gets_its_slip_and_is_then_left_alone,
     a_request_for_a_new_slip_takes_over_the_action,
     a_paper_ballot_is_printed_handed_over_seen_at_a_box_and_received,
+    a_home_whose_envelope_was_rejected_gets_another_ballot,
+    an_owner_who_was_sent_a_ballot_by_post_is_still_called,
     a_ballot_that_was_printed_without_a_request_waits_to_be_handed_over,
     a_request_is_still_answered_after_the_home_has_voted,
     a_paper_only_poll_starts_with_a_ballot_to_print_for_every_home,

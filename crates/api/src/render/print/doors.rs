@@ -15,7 +15,7 @@ use yepiao_election::rules::Calendar;
 use yepiao_election::weight::SquareMetres;
 use yepiao_flows::voting::doors::Visit;
 use yepiao_flows::voting::doors::flats::{self, Flat, FurtherFlats};
-use yepiao_flows::voting::doors::homes::{Home, Mark};
+use yepiao_flows::voting::doors::homes::{Home, Mark, NextAction};
 use yepiao_flows::voting::doors::register::RegisterRow;
 use yepiao_flows::voting::doors::visits::Outcome;
 use yepiao_flows::voting::opening::deliveries::{DeliveryMethod, State};
@@ -281,6 +281,13 @@ fn render_list_row(
     let household = &home.household;
     let last_visit =
         household.visits.last().filter(|visit| visit.row.slip_id.is_none() && !visit.got_paper);
+    // Homes are ticked at a box. At the door, a canvasser can only remind them.
+    let action = home
+        .action()
+        .map(|action| if action == NextAction::Tick { NextAction::Remind } else { action });
+
+    let deliveries: &[&str] = if has_slips { &["本人", "家人", "信箱"] } else { &[] };
+    let outcomes = deliveries.iter().chain(&["无人", "拒收", "要纸质选票", "在外地"]);
 
     html! {
         td { (household.summary.unit.room) }
@@ -290,6 +297,7 @@ fn render_list_row(
         td {
             (Language::Chinese.select(home.state().label()))
             @if home.has_mark(Mark::Away) { "，在外地" }
+            @if home.has_mark(Mark::VoidPaper) { "，选票作废了" }
             @if let Some(last) = last_visit {
                 br; (outcome_label(last.outcome)) " " (format_time(
                     calendar,
@@ -297,10 +305,10 @@ fn render_list_row(
                 ))
             }
         }
-        td { @if let Some(action) = home.action() { (Language::Chinese.select(action.label())) } }
+        td { @if let Some(action) = action { (Language::Chinese.select(action.label())) } }
         td {
             @if !home.state().is_done() {
-                @if has_slips { "□本人 □家人 □信箱 " } "□无人" br; "□拒收 □要纸质选票 □在外地"
+                @for outcome in outcomes { span.keep { "□" (outcome) } " " }
             }
         }
         td {}

@@ -41,6 +41,8 @@ pub struct Household {
     pub state: State,
     /// Whether the household has been handed a paper ballot.
     pub has_paper: bool,
+    /// Whether that ballot answered a request from an owner who is away.
+    pub has_postal_ballot: bool,
     /// The id of the valid printed slip.
     pub slip: Option<SlipId>,
     /// The slip's serial. The serial of a replacement slip is hidden until voting ends, because
@@ -234,9 +236,16 @@ fn load_households(
             }
         }
 
+        let was_posted = |row: &VoterRequest| {
+            row.is_remote
+                && row.wants == RequestKind::Paper
+                && hand_overs.iter().any(|(_, at)| *at >= row.asked_at)
+        };
+
         Ok(Household {
             state,
             has_paper: !hand_overs.is_empty(),
+            has_postal_ballot: request_rows.iter().any(was_posted),
             requests: pending_requests,
             slip: valid_slip.map(|slip| slip.id.clone()),
             serial: slip_with_visible_serial

@@ -176,6 +176,7 @@ function act(home: Home): void {
           maxlength="60"
           @search="search"
         />
+        <button type="submit" class="small-button">{{ t(TEXTS.find) }}</button>
         <select v-if="context.summary.stairs.length > 1" v-model="stairIndex" :aria-label="t(TEXTS.stairwell)">
           <option :value="-1">{{ t(TEXTS.allStairwells) }}</option>
           <option v-for="(stair, index) in context.summary.stairs" :key="index" :value="index">
@@ -203,7 +204,9 @@ function act(home: Home): void {
             :context="context"
             :homes="items"
             :selection="selection"
-            :lists-further-flats="!filter.q && !filter.mark && context.summary.tick_stage === 'entering'"
+            :lists-further-flats="
+              !filter.q && !filter.mark && !filter.state && context.summary.tick_stage === 'entering'
+            "
             @select-group="selectGroup"
             @select-owner="selectOwner"
             @open="opened = { home: $event, isCalling: false }"

@@ -42,7 +42,7 @@ const groups = computed(() => {
   };
   const forStaff = [
     ...(['in_review', 'wants_paper', 'photo_rejected', 'needs_call'] as const).map(byState),
-    ...(['hindered', 'requested', 'wished', 'undelivered'] as const).map(byMark),
+    ...(['hindered', 'void_paper', 'requested', 'wished', 'undelivered'] as const).map(byMark),
   ];
   const forOwners = (['waiting', 'delivered', 'registered', 'has_paper'] as const).map(byState);
 

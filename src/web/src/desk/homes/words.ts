@@ -1,6 +1,6 @@
 import { count, people, room } from '../../base/figures.ts';
 import { withTitles } from '../../base/titles.ts';
-import { OUTCOMES, STATES } from '../../doors/words.ts';
+import { OUTCOMES, STATES, TEXTS as DOOR_TEXTS } from '../../doors/words.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { day } from '../calendar.ts';
 import { REJECTIONS } from '../claims/decisions.ts';
@@ -22,6 +22,7 @@ export const TEXTS = {
   forOwners: bilingual('等业主投', 'Waiting for the owner'),
   done: bilingual('不用再去', 'Done'),
   search: bilingual('房号或姓名', 'Flat or name'),
+  find: bilingual('查找', 'Search'),
   stairwell: bilingual('看哪个单元', 'Stairwell'),
   allStairwells: bilingual('全部单元', 'All stairwells'),
   onlyAway: bilingual('只看在外地的', 'Only owners who live elsewhere'),
@@ -61,6 +62,7 @@ export const MARKS: Readonly<Record<Home['marks'][number], Bilingual>> = {
   undelivered: bilingual('还没送到', 'Not reached'),
   requested: bilingual('手机上申请的', 'Asked online'),
   hindered: bilingual('要重新核验', 'Needs a new check'),
+  void_paper: DOOR_TEXTS.voidPaperTag,
   wished: bilingual('上门时提的', 'Asked at the door'),
 };
 
@@ -116,6 +118,7 @@ export function describeHome(home: Home): Bilingual | undefined {
   if (isPostal(home)) return APPROVED_ADDRESS;
   if (requests.length > 0)
     return labelled(MARKS.requested, listed(requests.flatMap(({ ways }) => ways.map((way) => REQUESTS[way]))));
+  if (home.marks.includes('void_paper')) return MARKS.void_paper;
   if (hasConflict(home)) return TEXTS.conflict;
   if (registration?.hindrance) return registration.hindrance;
   if (rejection && home.state === 'photo_rejected') return rejection.name;
@@ -148,8 +151,8 @@ export const BULK = {
     ),
   printed: (ballots: number): Bilingual =>
     bilingual(
-      `${ballots} 张选票已经发出编号。送到或寄出以后，请在“纸质选票”里登记。`,
-      `Ballots issued: ${ballots}. Record their hand-out under “Paper ballots”.`,
+      `${ballots} 张选票已经发出编号。送到或寄出以后，请点那一户的“登记送票”。`,
+      `Ballots issued: ${ballots}. Once a ballot is delivered or posted, click “Record hand-over”.`,
     ),
   tellersPrint: bilingual('纸质选票由计票人打印。', 'Only tellers can print paper ballots.'),
   changeBoxes: bilingual('加票箱', 'Add a box'),

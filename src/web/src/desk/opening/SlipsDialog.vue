@@ -21,7 +21,7 @@ import { printSlips, SLIP_TEXTS } from './words.ts';
 type Stair = Schema<'SlipsOfStair'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-defineEmits<{ close: [] }>();
+const emit = defineEmits<{ close: [] }>();
 const id = useId();
 const params = { path: { community, poll } };
 
@@ -85,6 +85,12 @@ const showSheet = (selection: Schema<'SheetAsked'>, completes: readonly Stair[] 
     sheet.value = { html, completes };
   });
 
+function closeSheet(): void {
+  const isFinished = sheet.value?.completes.length && stairs.value.every((stair) => printed.value.has(nameOf(stair)));
+  sheet.value = undefined;
+  if (isFinished) emit('close');
+}
+
 function print(): Promise<void> {
   if (chosenNumbers.value.length > 0) return showSheet({ numbers: chosenNumbers.value });
 
@@ -100,7 +106,7 @@ function print(): Promise<void> {
     :html="sheet.html"
     :name="chosenName || t(SLIP_TEXTS.heading)"
     prints-at-once
-    @close="sheet = undefined"
+    @close="closeSheet"
     @printed="markPrinted(sheet.completes)"
   />
   <DialogFrame v-else :heading="t(SLIP_TEXTS.heading)" @close="$emit('close')">

@@ -27,8 +27,10 @@ export function findCertainty({ estimate }: Pick<RecordedTurnout, 'estimate'>): 
 export function listStaffSides(turnout: RecordedTurnout): StaffSide[] {
   const certainty = findCertainty(turnout);
   const areaCertainty = turnout.area_is_rounded && certainty === 'exact' ? 'lower_bound' : certainty;
-  const [byPeople] = listSides(includeBoxes(turnout), certainty);
-  const [, byArea] = listSides(includeBoxes(turnout), areaCertainty);
+  // The boxes cannot put in doubt a quorum that is already on record.
+  const [hasPeople, hasArea] = listSides(turnout).map(({ isEnough }) => isEnough);
+  const [byPeople] = listSides(includeBoxes(turnout), hasPeople ? 'exact' : certainty);
+  const [, byArea] = listSides(includeBoxes(turnout), hasArea ? 'exact' : areaCertainty);
   if (!byPeople || !byArea) return [];
 
   return [

@@ -15,6 +15,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
 use yepiao_store::ids::OwnerId;
+use yepiao_store::voting::paper::PaperStatus;
 use yepiao_store::voting::{home, paper, voter};
 use zeroize::Zeroizing;
 
@@ -161,8 +162,11 @@ impl<'r> HomeReader<'r> {
                 .map(|row| (row.number, row))
                 .collect();
         // The papers come in the order of their issue, so each voter keeps her newest.
-        let newest_papers: HashMap<i64, bool> =
-            paper::list_issued_in_range(ctx.conn, id, from, to)?.into_iter().collect();
+        let newest_papers: HashMap<i64, (bool, Option<PaperStatus>)> =
+            paper::list_issued_in_range(ctx.conn, id, from, to)?
+                .into_iter()
+                .map(|(number, is_handed_over, status)| (number, (is_handed_over, status)))
+                .collect();
 
         let sees_participation = self.insight.sees_participation(self.poll);
         let mut homes = Vec::new();
@@ -172,9 +176,10 @@ impl<'r> HomeReader<'r> {
             let ticked_at = row.ticked_at.filter(|_| self.insight != Insight::Nothing);
             let paper = match newest_papers.get(&number) {
                 None => Paper::None,
+                Some((_, Some(PaperStatus::Void))) if sees_participation => Paper::Void,
                 Some(_) if sees_participation && row.has_envelope => Paper::Returned,
-                Some(true) => Paper::HandedOver,
-                Some(false) => Paper::Printed,
+                Some((true, _)) => Paper::HandedOver,
+                Some((false, _)) => Paper::Printed,
             };
 
             homes.push(Home {

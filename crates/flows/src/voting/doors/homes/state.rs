@@ -105,6 +105,8 @@ text_enum! {
         Wished,
         /// The owner's approvals do not open this poll's ballot.
         Hindered,
+        /// Its envelope was rejected, and it has not voted in another way.
+        VoidPaper,
     }
 }
 
@@ -115,6 +117,14 @@ pub(super) enum Paper {
     Printed,
     HandedOver,
     Returned,
+    /// Its envelope came back and was rejected.
+    Void,
+}
+
+impl Paper {
+    const fn is_back(self) -> bool {
+        matches!(self, Self::Returned | Self::Void)
+    }
 }
 
 impl Home {
@@ -125,7 +135,7 @@ impl Home {
 
         match stage {
             _ if self.has_voted => HomeState::TookPart,
-            _ if self.ticked_at.is_some() && self.paper != Paper::Returned => HomeState::SeenAtBox,
+            _ if self.ticked_at.is_some() && !self.paper.is_back() => HomeState::SeenAtBox,
             _ if wants_paper => HomeState::WantsPaper,
             _ if self.household.has_paper => HomeState::HasPaper,
             Some(Stage::InReview) => HomeState::InReview,
@@ -154,6 +164,7 @@ impl Home {
                 let last = household.visits.iter().rfind(|visit| is_telling(visit.outcome));
                 last.is_some_and(|visit| visit.outcome == Outcome::Away)
                     || household.requests.iter().any(|request| request.is_remote)
+                    || household.has_postal_ballot
                     || self.registration.as_ref().is_some_and(|one| one.has_no_slip)
             }
             Mark::Undelivered => {
@@ -166,6 +177,7 @@ impl Home {
             Mark::Requested => {
                 household.requests.iter().any(|request| request.state == RequestState::Waiting)
             }
+            Mark::VoidPaper => self.paper == Paper::Void && !self.has_voted,
             Mark::Wished => self.wish().is_some(),
             Mark::Hindered => self.registration.as_ref().is_some_and(|one| one.hindrance.is_some()),
         }
@@ -192,9 +204,8 @@ impl Home {
             _ if self.paper == Paper::Printed && self.registration.is_none() => {
                 NextAction::HandOverPaper
             }
-            HomeState::HasPaper if self.can_tick && self.paper != Paper::Returned => {
-                NextAction::Tick
-            }
+            HomeState::HasPaper if self.paper == Paper::Void => NextAction::ReplacePaper,
+            HomeState::HasPaper if self.can_reach_box() => NextAction::Tick,
             HomeState::InReview => NextAction::Review,
             HomeState::NeedsCall | HomeState::PhotoRejected => NextAction::Call,
             _ if self.has_declined() => return None,
@@ -203,6 +214,10 @@ impl Home {
             _ if self.has_mark(Mark::Away) => NextAction::Call,
             _ => NextAction::Visit,
         })
+    }
+
+    fn can_reach_box(&self) -> bool {
+        self.can_tick && !self.paper.is_back() && !self.household.has_postal_ballot
     }
 
     /// Staff must not keep pressing an owner who has said no.
@@ -219,7 +234,7 @@ impl Home {
             }
             Paper::None => NextAction::PrintPaper,
             Paper::Printed => NextAction::HandOverPaper,
-            Paper::HandedOver | Paper::Returned => NextAction::ReplacePaper,
+            Paper::HandedOver | Paper::Returned | Paper::Void => NextAction::ReplacePaper,
         }
     }
 
