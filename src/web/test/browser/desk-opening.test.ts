@@ -124,6 +124,8 @@ test('the service generates the slips, and staff print and replace them', async 
     expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
 
     await page.getByRole('button', { name: '关闭' }).click();
+    // Every stairwell is printed, so the dialog has closed too.
+    await page.getByRole('button', { name: '打印通知单' }).click();
     await expect(page.getByLabel('印哪些')).toContainText('3栋2单元（打印过）');
     expect([complaints, outside]).toEqual([[], []]);
     await close();

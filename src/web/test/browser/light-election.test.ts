@@ -20,7 +20,7 @@ import { decrypt, joinTeam, makeKeys, nameTeam, openTask, type KeyHolder } from 
 import { expectVerified } from './verifiers.ts';
 import { main, seeTitle } from './voter.ts';
 
-const MAX_FIXED_ACTIONS = 195;
+const MAX_FIXED_ACTIONS = 180;
 const MAX_DAYS = 45;
 
 const ROLL = fileURLToPath(new URL('../../../../tests/data/rolls/without-ids.xlsx', import.meta.url));
@@ -235,7 +235,7 @@ async function deliverSlips({ chair }: Election): Promise<Record<string, string>
   await pressButton(chair, '按存根登记送达');
   await chair.getByLabel('通知单编号').click();
   await enter(chair, serials);
-  await chair.getByRole('link', { name: `已送通知单 ${SLIP_COUNT}` }).waitFor();
+  await chair.getByRole('link', { name: `还没送到 ${UNKNOWN_FLATS.length}`, exact: true }).waitFor();
   return links;
 }
 
@@ -330,7 +330,7 @@ async function expectLawfulResult({ story, stage }: Election): Promise<void> {
 
 test.use({ serveOptions: [...SPRING, '--test-without', 'sms'] });
 
-test('three people elect a committee without SMS, within 195 fixed actions and 45 days', { tag: '@core' }, async ({
+test('three people elect a committee without SMS, within 180 fixed actions and 45 days', { tag: '@core' }, async ({
   browser,
   program,
 }) => {
