@@ -330,9 +330,8 @@ test('two live approvals take six actions, and another owner’s digits are refu
 test('a phone shows the photo, what to compare and the decision without scrolling', async ({ browser, program }) => {
   const office = await openOffice(program, ROWS);
   for (const [room, name] of OWNERS) await register(office, room, name);
-  const { page } = await sitDown(browser, program, office.member);
+  const { page } = await sitDown(browser, program, office.member, `/c/${office.community}/claims`);
   await page.setViewportSize({ width: 360, height: 640 });
-  await page.goto(`${program.url}/desk#/c/${office.community}/claims`);
 
   async function expectWholeReview(name: string): Promise<void> {
     await waitForPhotoOf(page, name);

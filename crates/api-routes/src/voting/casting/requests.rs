@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
+use yepiao_api::views::identity_checks::LiveMethod;
 use yepiao_api::{
     Access, Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Public,
     PublicPollPath, Router, StaffCall, add_routes,
@@ -14,8 +15,6 @@ use yepiao_flows::voting::casting::requests::{self, RequestKind, Way};
 use yepiao_flows::voting::polls;
 use yepiao_store::ids::{PollId, VoterRequestId};
 use zeroize::Zeroizing;
-
-use crate::voting::identity_checks::LiveMethod;
 
 /// Path parameters of a voter's request.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -5,8 +5,6 @@ mod oversight;
 mod requests;
 mod witness;
 
-pub(crate) use witness::LiveMethod;
-
 use yepiao_api::Router;
 
 pub(crate) fn routes(router: &mut Router) {

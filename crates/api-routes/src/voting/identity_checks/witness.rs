@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
+use yepiao_api::views::identity_checks::LiveMethod;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{Access, Body, CommunityPath, PendingAnswer, Router, StaffCall, add_routes};
@@ -33,14 +34,6 @@ struct CheckSerial {
     method: Option<LiveMethod>,
 }
 
-#[derive(Clone, Copy, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum LiveMethod {
-    InPerson,
-    Video,
-    Call,
-}
-
 /// The flat and full name, as written on the newest roll.
 #[derive(Serialize, ToSchema)]
 struct OwnerToCheck {
@@ -54,16 +47,6 @@ struct OwnerToCheck {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     owner_note: Option<BilingualText>,
-}
-
-impl From<LiveMethod> for Method {
-    fn from(method: LiveMethod) -> Self {
-        match method {
-            LiveMethod::InPerson => Self::InPerson,
-            LiveMethod::Video => Self::Video,
-            LiveMethod::Call => Self::Call,
-        }
-    }
 }
 
 /// Applies the rules of a running poll that accepts checks, if there is one.
