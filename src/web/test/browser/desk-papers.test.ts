@@ -370,9 +370,10 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       const printed = async (button: string): Promise<string[]> => {
         await pressButton(page, button);
         await page.locator('.serial').first().waitFor();
-        areas ??= ['', ...(await page.locator('.label ~ .mark span').allInnerTexts())].map((text) =>
-          text.replace(/[^\d.]/g, ''),
-        );
+        areas ??= [
+          ...papers.map(({ area }) => (area / 100).toFixed(2)),
+          ...(await page.locator('.label ~ .mark span').allInnerTexts()),
+        ].map((text) => text.replace(/[^\d.]/g, ''));
         const found = await page.locator('.serial').allInnerTexts();
         await pressButton(page, '关闭');
         return found;

@@ -205,7 +205,10 @@ function act(home: Home): void {
             :homes="items"
             :selection="selection"
             :lists-further-flats="
-              !filter.q && !filter.mark && (filter.state ?? 'open') === 'open' && context.summary.tick_stage === 'entering'
+              !filter.q &&
+              !filter.mark &&
+              (filter.state ?? 'open') === 'open' &&
+              context.summary.tick_stage === 'entering'
             "
             @select-group="selectGroup"
             @select-owner="selectOwner"
