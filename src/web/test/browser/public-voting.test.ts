@@ -65,7 +65,7 @@ test('the public page follows a poll from the first vote to the final result', a
     });
     // Who helps, for whoever does not get on with it.
     await reader.visit('', USUAL_PHONE, async (page) => {
-      expect(await page.innerText('.so-far')).toMatch(/已有 1 人投票\s+人数 12\.5%\s+还差 5 人\s+面积不少于 10%\s+最多还差 [\d.]+ ㎡/);
+      await expect.poll(() => page.innerText('.so-far')).toMatch(/已有 1 人投票\s+人数 12\.5%\s+还差 5 人\s+面积不少于 10%\s+最多还差 [\d.]+ ㎡/);
       expect(await inSight(page.locator('h1, .so-far, .foot .button'))).toBe(4);
       expect(await text(page)).toContain(HELPER.name);
       expect(await page.locator('.helper a').getAttribute('href')).toBe('tel:043188880000');
