@@ -149,7 +149,7 @@ test('the public page follows a poll from the first vote to the final result', a
       await page.getByLabel('您现在用的电话').fill('139 0000 2468');
       await page.getByText('先用电话或视频核对您是业主').waitFor();
       await page.click('button[type=submit]');
-      await expect(page.getByLabel('选票寄到哪里')).toHaveAttribute('aria-invalid', 'true');
+      await expect(page.getByLabel('选票寄到哪里')).toBeFocused();
       await page.getByLabel('选票寄到哪里').fill('海南省海口市椰林路 5 号 王芳');
       await shoot(page, 'request-away-form');
       await page.click('button[type=submit]');
