@@ -652,7 +652,9 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       await stage.comesTo('final');
 
       const page = await openAs(stage.chair, '各户');
-      await page.getByText('送达不能再补登').waitFor();
+      await page.getByRole('row', { name: '3栋2单元101' }).waitFor();
+      // Every home has had a slip or a ballot, so no delivery is missing.
+      expect(await page.getByText(/还没送到|送达不能再补登/).count()).toBe(0);
       expect(await page.getByRole('checkbox', { name: '全选' }).count()).toBe(0);
 
       // A finalised poll appears among the past polls even before it is filed.
