@@ -157,7 +157,7 @@ export async function expectCertifiedFigures(page: Page, files: Files, { hasWarn
   const whereabouts = await read('选票在哪里');
   expect(whereabouts.weights).toEqual([cells(of.took_part)]);
   for (const people of [of.paper.people, of.took_part.people - of.paper.people])
-    expect(whereabouts.text).toContain(` ${people} 人`);
+    expect(whereabouts.text).toContain(`：${people} 人`);
 
   const seated = items.flatMap((item) =>
     item.type === 'committee'
