@@ -114,6 +114,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (126, "enrolments", include_str!("0126-enrolments.sql")),
     (127, "homes", include_str!("0127-homes.sql")),
     (128, "canvasser-invitations", include_str!("0128-canvasser-invitations.sql")),
+    (129, "photo-rejections", include_str!("0129-photo-rejections.sql")),
 ];
 
 #[cfg(test)]

@@ -262,6 +262,13 @@ impl<'s> PhoneVote<'s> {
     }
 
     #[track_caller]
+    pub(crate) fn revoke_newest_approval(&self, staff: &Person<'_>) {
+        let checks = format!("/api/v1/communities/{}/identity-checks", self.open.poll.community);
+        let revocation = json!({ "check": staff.get(&checks).ok(200)["items"][0]["check"]["id"] });
+        staff.post(&format!("{checks}/revoke"), &revocation).ok(200);
+    }
+
+    #[track_caller]
     pub(crate) fn read_queue(&self, staff: &Person<'_>) -> Value {
         staff.get(&format!("/api/v1/communities/{}/claim-queue", self.open.poll.community)).ok(200)
     }

@@ -1465,6 +1465,7 @@ diesel::table! {
         moves -> BigInt,
         wrong_codes -> BigInt,
         photo_erase_at -> Nullable<BigInt>,
+        late_rejection -> Nullable<Text>,
     }
 }
 

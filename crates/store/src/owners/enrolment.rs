@@ -8,7 +8,7 @@ use yepiao_election::channels::approval::Link;
 use crate::base::prelude::*;
 use crate::base::schema::{enrolments, identity_checks, opened_ballots};
 use crate::ids::{ClaimId, CommunityId, PollId, SlipId};
-use crate::owners::claim::ClaimStatus;
+use crate::owners::claim::{ClaimStatus, RejectionReason};
 use crate::owners::identity_check::{self, CheckRow};
 use crate::{BATCH_SIZE, Connection, Result, Timestamp, column_enum, plus_one};
 
@@ -34,6 +34,17 @@ pub struct Enrolment {
     pub sent_at: Option<Timestamp>,
     pub moves: i64,
     pub wrong_codes: i64,
+    /// Set once the claim is decided, for as long as it has a photo.
+    pub photo_erase_at: Option<Timestamp>,
+    /// Why it was rejected after it had changed the roll. The claim then stays confirmed.
+    pub late_rejection: Option<RejectionReason>,
+}
+
+impl Enrolment {
+    /// Whether a confirmed registration still has a photo that a reviewer could approve.
+    pub const fn has_reviewable_photo(&self) -> bool {
+        self.sent_at.is_some() && self.photo_erase_at.is_some()
+    }
 }
 
 pub fn get(conn: &mut Connection, id: &ClaimId) -> Result<Enrolment> {
@@ -90,6 +101,7 @@ pub fn count_waiting(conn: &mut Connection, community: &CommunityId, at: Timesta
 pub struct Unfinished {
     pub created_at: Timestamp,
     pub is_confirmed: bool,
+    pub is_rejected: bool,
     /// Whether the next step is up to staff, and [`count_waiting`] does not count it.
     pub is_waiting: bool,
 }
@@ -126,7 +138,7 @@ pub fn list_unfinished(
     }
 
     let to_unfinished = |(row, created_at, decided_at): (Enrolment, _, Option<Timestamp>)| {
-        let checks = by_claim.remove(&Some(row.id)).unwrap_or_default();
+        let checks = by_claim.remove(&Some(row.id.clone())).unwrap_or_default();
         let valid = checks.iter().filter(|check| check.ended_at.is_none_or(|at| at > until));
         let live = valid.clone().filter(|check| check.can_replace_slip());
         if live.map(|check| &check.witness_id).collect::<HashSet<_>>().len() >= 2 {
@@ -135,12 +147,16 @@ pub fn list_unfinished(
 
         let is_confirmed = decided_at.is_some_and(|at| at <= until);
         let is_sent = row.sent_at.is_some_and(|at| at <= until);
-        let is_waiting = match (is_confirmed, checks.is_empty()) {
-            (false, _) => !is_sent,
-            (true, true) => is_sent && row.way != Some(Way::Live),
-            (true, false) => valid.count() > 0,
+        let is_rejected = row.late_rejection.is_some();
+        let is_waiting = match checks.first() {
+            _ if is_rejected => false,
+            _ if !is_confirmed => !is_sent,
+            None => is_sent && row.way != Some(Way::Live),
+            Some(newest) => {
+                valid.count() > 0 || (newest.is_revoked_photo() && row.has_reviewable_photo())
+            }
         };
-        Some(Unfinished { created_at, is_confirmed, is_waiting })
+        Some(Unfinished { created_at, is_confirmed, is_rejected, is_waiting })
     };
     Ok(rows.into_iter().filter_map(to_unfinished).collect())
 }
@@ -169,6 +185,16 @@ pub fn set_way(conn: &mut Connection, id: &ClaimId, way: Way) -> Result<()> {
 
 pub fn set_sent_at(conn: &mut Connection, id: &ClaimId, at: Option<Timestamp>) -> Result<()> {
     diesel::update(enrolments::table.find(id)).set(enrolments::sent_at.eq(at)).execute(conn)?;
+    Ok(())
+}
+
+pub fn set_late_rejection(
+    conn: &mut Connection,
+    id: &ClaimId,
+    reason: Option<RejectionReason>,
+) -> Result<()> {
+    let change = enrolments::late_rejection.eq(reason);
+    diesel::update(enrolments::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
 

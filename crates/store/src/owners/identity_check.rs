@@ -45,6 +45,10 @@ impl CheckRow {
     pub const fn can_replace_slip(&self) -> bool {
         self.method.is_live() && self.moves == 0
     }
+
+    pub fn is_revoked_photo(&self) -> bool {
+        self.method == Method::Photo && self.ended == Some(CheckEnd::Revoked)
+    }
 }
 
 pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {

@@ -52,6 +52,22 @@ fn a_photo_is_kept_for_180_days_or_for_366_after_the_poll_that_it_opened(server:
     wait_for("the last photo to be erased", || count_photos(server) == 0);
 }
 
+fn a_photo_that_has_returned_to_the_queue_leaves_it_when_it_is_erased(server: &Server) {
+    let mut vote = PhoneVote::new(server, 2);
+    let revoked = vote.enrol(&owner(0));
+    vote.revoke_newest_approval(&vote.supervisor);
+    let buyer = json!({ "unit": owner(1)["unit"], "name": "赵买家" });
+    let only_listed = vote.register_with_photo(&buyer);
+    let change = json!({ "becomes": "replaces" });
+    only_listed.decide(&vote.open.poll.chair, "confirm", &change).ok(200);
+    assert_eq!([&revoked, &only_listed].map(Registration::read_stage), ["in_review"; 2]);
+
+    vote.wait(181 * DAY);
+    wait_for("the photos to be erased", || count_photos(server) == 0);
+    assert_eq!([&revoked, &only_listed].map(Registration::read_stage), ["ended"; 2]);
+    revoked.approve(&vote.supervisor).problem(409, "claim_decided");
+}
+
 fn withdrawing_erases_the_photo_at_once(server: &Server) {
     let (community, chair) = create_community(server);
     chair.import_version(&community, &write_roll(3));
@@ -99,5 +115,6 @@ fn an_erased_photo_is_left_in_no_file_of_the_database() {
 
 stories!(
     a_photo_is_kept_for_180_days_or_for_366_after_the_poll_that_it_opened,
+    a_photo_that_has_returned_to_the_queue_leaves_it_when_it_is_erased,
     withdrawing_erases_the_photo_at_once,
 );

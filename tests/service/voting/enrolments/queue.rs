@@ -161,18 +161,65 @@ fn a_reviewer_can_take_back_her_rejection_of_a_live_check(server: &Server) {
     assert_eq!(absent.read_stage(), "needs_live_check");
 }
 
-fn a_photo_whose_approval_is_revoked_returns_to_the_queue(server: &Server) {
+fn a_photo_whose_approval_is_revoked_returns_to_a_colleague(server: &Server) {
     let vote = PhoneVote::new(server, 2);
+    let PhoneVote { open, member, supervisor } = &vote;
     let registration = vote.enrol(&owner(0));
-    let chair = &vote.open.poll.chair;
-    let checks = format!("/api/v1/communities/{}/identity-checks", vote.open.poll.community);
-    let revocation = json!({ "check": chair.get(&checks).ok(200)["items"][0]["check"]["id"] });
-    chair.post(&format!("{checks}/revoke"), &revocation).ok(200);
+    vote.revoke_newest_approval(&open.poll.chair);
 
     assert_eq!(vote.scan(0, &registration).status, 403);
-    assert_eq!(list_rooms(&vote.read_queue(&vote.supervisor), "in_review"), ["101"]);
-    registration.approve(&vote.supervisor).ok(200);
+    assert_eq!(list_rooms(&vote.read_queue(supervisor), "in_review"), ["101"]);
+    assert!(list_kinds(&read_list(supervisor, &open.poll.community)).contains(&"claims"));
+    let counts = server.get(&open.path("registrations")).ok(200);
+    assert_eq!(counts, json!({ "approved": 0, "waiting": 1, "rejected": 0 }));
+
+    assert_eq!(vote.read_queue(member)["for_colleagues"]["count"], 1);
+    registration.approve(member).problem(403, "approval_revoked");
+    registration.approve(supervisor).ok(200);
     vote.scan(0, &registration).ok(200);
+}
+
+fn a_reviewer_may_approve_again_after_her_own_undo_or_a_new_photo(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let registration = vote.enrol(&owner(0));
+    let undo = json!({ "reason": "unreadable", "undo": true });
+    registration.decide(&vote.member, "reject", &undo).ok(200);
+    registration.approve(&vote.member).ok(200);
+
+    registration.decide(&vote.supervisor, "reject", &undo).ok(200);
+    registration.approve(&vote.member).problem(403, "approval_revoked");
+    assert_eq!(registration.read_stage(), "rejected");
+
+    server.wait(1);
+    registration.send_photo().ok(200);
+    registration.approve(&vote.member).ok(200);
+    vote.scan(0, &registration).ok(200);
+}
+
+fn a_colleague_can_approve_a_rejected_photo_that_has_changed_the_roll(server: &Server) {
+    let vote = PhoneVote::new(server, 2);
+    let PhoneVote { open, member, supervisor } = &vote;
+    let buyer = json!({ "unit": owner(0)["unit"], "name": "赵买家" });
+    let registration = vote.register_with_photo(&buyer);
+    registration.decide(&open.poll.chair, "confirm", &json!({ "becomes": "replaces" })).ok(200);
+    registration.reject(supervisor).ok(200);
+
+    let own = registration.read();
+    assert_eq!([&own["enrolment"]["stage"], &own["reason"]], ["rejected", "unreadable"]);
+    let counts = server.get(&open.path("registrations")).ok(200);
+    assert_eq!(counts, json!({ "approved": 0, "waiting": 0, "rejected": 1 }));
+    assert_eq!(list_rooms(&vote.read_queue(member), "rejected"), ["101"]);
+
+    registration.approve(member).ok(200);
+    let own = registration.read();
+    assert_eq!((text(&own["enrolment"]["stage"]), own["reason"].as_str()), ("enrolled", None));
+
+    // Once she has withdrawn, nobody can bring it back.
+    let undo = json!({ "reason": "unreadable", "undo": true });
+    registration.decide(supervisor, "reject", &undo).ok(200);
+    registration.withdraw().ok(204);
+    assert_eq!(registration.read_stage(), "ended");
+    registration.approve(supervisor).problem(409, "claim_decided");
 }
 
 fn a_photo_is_shown_only_to_those_who_need_it_and_each_view_is_logged(server: &Server) {
@@ -304,7 +351,9 @@ fn the_event_feed_reports_what_needs_review_and_each_decision(server: &Server) {
 }
 
 stories!(
-    a_photo_whose_approval_is_revoked_returns_to_the_queue,
+    a_photo_whose_approval_is_revoked_returns_to_a_colleague,
+    a_reviewer_may_approve_again_after_her_own_undo_or_a_new_photo,
+    a_colleague_can_approve_a_rejected_photo_that_has_changed_the_roll,
     a_chair_is_not_asked_to_review_the_registrations_that_she_must_leave_to_members,
     a_reviewer_can_take_back_her_rejection_of_a_live_check,
     a_chair_with_a_conflict_of_interest_decides_no_registration,

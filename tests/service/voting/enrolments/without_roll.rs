@@ -69,7 +69,7 @@ fn a_chair_and_a_supervisor_can_enrol_an_owner_whom_the_roll_lacks(server: &Serv
     assert_eq!(registration.read_stage(), "enrolled");
 }
 
-fn a_registration_that_only_reached_the_roll_ends_if_rejected_or_withdrawn(server: &Server) {
+fn a_registration_that_only_reached_the_roll_can_be_rejected_or_withdrawn(server: &Server) {
     let Community { operator, chair, id, .. } = Community::new(server);
     let supervisor = operator.add_staff(&id, "supervisor");
     let [rejected, withdrawn] = [0, 1].map(|position| register(server, &id, position));
@@ -82,7 +82,8 @@ fn a_registration_that_only_reached_the_roll_ends_if_rejected_or_withdrawn(serve
     rejected.reject(&supervisor).ok(200);
     withdrawn.withdraw().ok(204);
     live.withdraw().ok(204);
-    assert_eq!([rejected, withdrawn, live].map(|one| one.read_stage()), ["ended"; 3]);
+    let stages = [rejected, withdrawn, live].map(|one| one.read_stage());
+    assert_eq!(stages, ["rejected", "ended", "ended"]);
 
     let queue = supervisor.get(&format!("/api/v1/communities/{id}/claim-queue")).ok(200);
     assert_eq!([&queue["in_review"]["count"], &queue["live_checks"]["count"]], [0, 0]);
@@ -110,7 +111,7 @@ fn whoever_will_print_the_slips_cannot_undo_a_colleagues_approval(server: &Serve
 
 stories!(
     whoever_will_print_the_slips_cannot_undo_a_colleagues_approval,
-    a_registration_that_only_reached_the_roll_ends_if_rejected_or_withdrawn,
+    a_registration_that_only_reached_the_roll_can_be_rejected_or_withdrawn,
     a_community_without_a_spreadsheet_reaches_a_verified_result_by_phone,
     a_chair_and_a_supervisor_can_enrol_an_owner_whom_the_roll_lacks,
 );

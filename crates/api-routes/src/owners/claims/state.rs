@@ -159,6 +159,7 @@ impl ClaimState {
     pub(super) fn load(ctx: &mut Context<'_>, claim: Claim, proof: Proof) -> Result<Self> {
         let (person, mut files) = claims::load_private_data(ctx, &claim)?;
         let standing = standing::load(ctx, &claim)?;
+        let reason = standing.rejection();
         let enrolment = EnrolmentState::new(ctx, standing, person.as_ref(), proof)?;
         if enrolment.is_some() && proof != Proof::Key {
             files.clear();
@@ -175,7 +176,7 @@ impl ClaimState {
             state: claim.state,
             created_at: to_rfc3339(claim.created_at),
             decided_at: claim.decided_at.map(to_rfc3339),
-            reason: claim.reason,
+            reason,
             answer: person.and_then(|person| person.answer),
             files: files.into_iter().map(StoredFile::from).collect(),
             enrolment,

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::claim::ClaimStatus;
-use yepiao_store::owners::enrolment::{self, Way};
+use yepiao_store::owners::enrolment::{self, Unfinished, Way};
 use yepiao_store::owners::roll;
 use yepiao_store::upkeep::task;
 use yepiao_store::{TimeDelta, Timestamp};
@@ -68,7 +68,9 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
                 enrolled_flats.extend(valid.map(|check| check.owner.unit.clone()));
             }
             Stage::Rejected
-                if !standing.checks.is_empty() && !claims::can_reopen(ctx, &standing.claim)? => {}
+                if standing.claim.state == ClaimStatus::Rejected
+                    && !standing.checks.is_empty()
+                    && !claims::can_reopen(ctx, &standing.claim)? => {}
             Stage::InReview | Stage::NeedsLiveCheck | Stage::Rejected => waiting.push(standing),
             Stage::NeedsPhoto | Stage::Ended => {}
         }
@@ -83,6 +85,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
         applicants.into_iter().zip(hindrances)
     {
         let stage = standing.stage();
+        let hindrance = hindrance.or_else(|| standing.find_revocation(&access.caller().account));
         let can_add_to_roll =
             can_change_roll && !is_listed && standing.claim.state == ClaimStatus::Open;
         if let Some(refusal) = hindrance
@@ -181,21 +184,19 @@ pub fn count_for_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<PublicCounts
     let until = poll.ends_at().map_or(ctx.now, |end| end.min(ctx.now));
     let from = until - VALID_FOR;
     let unfinished = enrolment::list_unfinished(ctx.conn, community, from, until)?;
-    let half_approved = i64::try_from(unfinished.iter().filter(|one| one.is_confirmed).count())?;
-    let waiting = i64::try_from(unfinished.iter().filter(|one| one.is_waiting).count())?;
+    let count_unfinished = |is_counted: fn(&Unfinished) -> bool| {
+        i64::try_from(unfinished.iter().filter(|one| is_counted(one)).count())
+    };
 
     let confirmed =
         enrolment::count_decided(ctx.conn, community, ClaimStatus::Confirmed, from, until)?;
+    let rejected =
+        enrolment::count_decided(ctx.conn, community, ClaimStatus::Rejected, from, until)?;
+    let in_review = enrolment::count_waiting(ctx.conn, community, until)?;
     Ok(PublicCounts {
-        approved: confirmed.saturating_sub(half_approved),
-        waiting: enrolment::count_waiting(ctx.conn, community, until)?.saturating_add(waiting),
-        rejected: enrolment::count_decided(
-            ctx.conn,
-            community,
-            ClaimStatus::Rejected,
-            from,
-            until,
-        )?,
+        approved: confirmed.saturating_sub(count_unfinished(|one| one.is_confirmed)?),
+        waiting: in_review.saturating_add(count_unfinished(|one| one.is_waiting)?),
+        rejected: rejected.saturating_add(count_unfinished(|one| one.is_rejected)?),
     })
 }
 

@@ -6,7 +6,7 @@ use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::ids::{AccountId, ClaimId, CommunityId, FileId, IdentityCheckId, RollId};
-use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus, RejectionReason};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 use yepiao_store::voting::voter;
 use zeroize::Zeroizing;
@@ -17,6 +17,7 @@ use crate::accounts::committee::guards;
 use crate::accounts::events::{self, EventType};
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::TwoPeople;
+use crate::base::fields;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::claims::{self, ClaimDetails, RollChange, photo};
 use crate::owners::identity_checks::{self, NewCheck, RevocationScope};
@@ -132,14 +133,15 @@ fn is_listed(ctx: &mut Context<'_>, access: &CommunityAccess, claim: &Claim) -> 
 fn find_hindrance(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    claim: &Claim,
+    standing: &Standing,
 ) -> Result<Option<Refusal>> {
-    let Some(identity) = claims::find_identity(ctx, claim)? else {
+    let Some(identity) = claims::find_identity(ctx, &standing.claim)? else {
         return Ok(Some(Refusal::ClaimDecided));
     };
     let listed = find_listed_owner(ctx, access, &identity)?;
     let owner = listed.unwrap_or_else(|| identity.to_unlisted_owner(ctx, access.community()));
-    Ok(list_hindrances(ctx, access, &[&owner])?.pop().flatten())
+    let hindrance = list_hindrances(ctx, access, &[&owner])?.pop().flatten();
+    Ok(hindrance.or_else(|| standing.find_revocation(&access.caller().account)))
 }
 
 /// Returns why the caller may not see a registration's photo.
@@ -154,7 +156,7 @@ fn find_photo_refusal(
     if !matches!(standing.stage(), Stage::InReview | Stage::Rejected) {
         return Ok(Some(Refusal::PhotoNotInQueue));
     }
-    find_hindrance(ctx, access, &standing.claim)
+    find_hindrance(ctx, access, standing)
 }
 
 pub struct IdPhoto {
@@ -328,6 +330,8 @@ pub fn approve(
     let Approval { version, base, answer, .. } = *approval;
     let (standing, has_photo) = lock_claim(ctx, access, id, version)?;
     let claim = &standing.claim;
+    let is_rejected_late =
+        claim.state == ClaimStatus::Confirmed && standing.stage() == Stage::Rejected;
     if claims::can_reopen(ctx, claim)? {
         claims::reopen(ctx, id)?;
         if approval.change.is_none() && !has_photo {
@@ -336,7 +340,7 @@ pub fn approve(
             audit::record_in_community(ctx, access, Action::ClaimReopened, id, &[])?;
             return claims::get(ctx, access, id);
         }
-    } else if claim.state != ClaimStatus::Open && !standing.has_returned() {
+    } else if claim.state != ClaimStatus::Open && !standing.has_returned() && !is_rejected_late {
         return Err(Refusal::ClaimDecided.into());
     }
 
@@ -368,7 +372,7 @@ pub fn approve(
         return claims::get(ctx, access, id);
     }
 
-    match list_hindrances(ctx, access, &[&owner])?.pop().flatten() {
+    match find_hindrance(ctx, access, &standing)? {
         None => enrol_by_photo(ctx, access, id, &owner, answer)?,
         // The owner is on the roll now, and her photo stays in the queue for a colleague.
         Some(_) if change.is_some() => {}
@@ -406,6 +410,7 @@ fn save_approval(
         return claims::confirm_listed(ctx, access, &claim, &owner.holder, answer);
     }
 
+    enrolment::set_late_rejection(ctx.conn, id, None)?;
     if claim.decided_at != Some(ctx.now) {
         events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
     }
@@ -445,7 +450,7 @@ pub(crate) fn approve_live(
 /// A reviewer's rejection.
 pub struct Rejection<'r> {
     pub version: i64,
-    /// The name of a [`claim::RejectionReason`].
+    /// The name of a [`RejectionReason`].
     pub reason: &'r str,
     pub answer: Option<&'r str>,
     /// Whether to take back a confirmation.
@@ -471,7 +476,7 @@ pub fn reject(
     // Somebody who may not approve an owner must not be able to keep her from voting either.
     // Whoever handled her slip may still decide about the roll, until a colleague has approved her.
     if standing.enrolment.way.is_some()
-        && let Some(refusal) = find_hindrance(ctx, access, claim)?
+        && let Some(refusal) = find_hindrance(ctx, access, &standing)?
         && (standing.is_approved_by_other_than(&access.caller().account)
             || (!is_about_roll && is_listed(ctx, access, claim)?))
     {
@@ -486,10 +491,14 @@ pub fn reject(
 
     if claim.state == ClaimStatus::Confirmed && (undo || standing.has_returned()) {
         if claims::has_changed_roll(ctx, claim)? {
-            // The roll stays as it is, and the owner can register again as a listed owner.
-            enrolment::set_sent_at(ctx.conn, id, None)?;
+            // The roll stays as it is. A colleague can still approve the photo, or the owner can
+            // register again as a listed owner.
+            let reason: RejectionReason = fields::parse_enum("reason", reason)?;
+            enrolment::set_late_rejection(ctx.conn, id, Some(reason))?;
             identity_checks::end_by_claim(ctx, id, Some(&access.caller().account))?;
-            audit::record_in_community(ctx, access, Action::ClaimRejected, id, &[])?;
+            events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
+            let details = [("reason", reason.as_str().into())];
+            audit::record_in_community(ctx, access, Action::ClaimRejected, id, &details)?;
             return claims::get(ctx, access, id);
         }
         claims::reopen(ctx, id)?;

@@ -5,11 +5,10 @@ use std::collections::{BTreeSet, HashMap};
 
 use yepiao_election::channels::approval::Method;
 use yepiao_store::ids::{AccountId, ClaimId, CommunityId};
-use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus, RejectionReason};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
-use yepiao_store::owners::identity_check::CheckEnd;
 
-use crate::owners::identity_checks::{self, Check, CheckState};
+use crate::owners::identity_checks::{self, Check};
 use crate::voting::casting::ballot_access;
 use crate::{Context, OptionExt as _, Refusal, Result};
 
@@ -60,10 +59,11 @@ impl Standing {
     /// Whether the photo of a confirmed registration needs another reviewer. Either the first one no
     /// longer counts, or she could only put the owner on the roll.
     pub(super) fn has_returned(&self) -> bool {
+        if !self.has_reviewable_photo() {
+            return false;
+        }
         if self.checks.is_empty() {
-            return self.claim.state == ClaimStatus::Confirmed
-                && self.enrolment.way == Some(Way::Photo)
-                && self.enrolment.sent_at.is_some();
+            return self.enrolment.way == Some(Way::Photo);
         }
 
         let needs_other_reviewer = |check: &Check| {
@@ -78,21 +78,39 @@ impl Standing {
     /// One person can revoke an approval, even after photos have closed. So that she cannot keep the
     /// owner from voting, a colleague may then approve the photo again.
     fn has_lost_photo_approval(&self) -> bool {
-        let is_revoked = |check: &Check| {
-            check.row.method == Method::Photo && check.state == CheckState::Ended(CheckEnd::Revoked)
-        };
-        self.claim.state == ClaimStatus::Confirmed
-            && self.enrolment.sent_at.is_some()
-            && self.checks.first().is_some_and(is_revoked)
+        self.has_reviewable_photo()
+            && self.checks.first().is_some_and(|check| check.row.is_revoked_photo())
+    }
+
+    fn has_reviewable_photo(&self) -> bool {
+        self.claim.state == ClaimStatus::Confirmed && self.enrolment.has_reviewable_photo()
+    }
+
+    /// Refuses a reviewer whose approval of this photo a colleague has revoked.
+    pub(super) fn find_revocation(&self, account: &AccountId) -> Option<Refusal> {
+        let is_overruled = self.checks.iter().map(|check| &check.row).any(|row| {
+            row.is_revoked_photo()
+                && row.witness_id == *account
+                && row.ended_by.as_ref() != Some(account)
+                && self.enrolment.sent_at.is_some_and(|sent_at| sent_at <= row.checked_at)
+        });
+        is_overruled.then_some(Refusal::ApprovalRevoked)
+    }
+
+    pub fn rejection(&self) -> Option<RejectionReason> {
+        self.claim.reason.or(self.enrolment.late_rejection)
     }
 
     pub fn stage(&self) -> Stage {
-        let Enrolment { way, sent_at, .. } = self.enrolment;
+        let Enrolment { way, sent_at, late_rejection, .. } = self.enrolment;
         match self.claim.state {
             ClaimStatus::Withdrawn => return Stage::Ended,
             ClaimStatus::Rejected => return Stage::Rejected,
             ClaimStatus::Open if way.is_none() || sent_at.is_some() => return Stage::InReview,
             ClaimStatus::Open if way == Some(Way::Photo) => return Stage::NeedsPhoto,
+            ClaimStatus::Confirmed if late_rejection.is_some() => {
+                return if self.has_reviewable_photo() { Stage::Rejected } else { Stage::Ended };
+            }
             ClaimStatus::Open | ClaimStatus::Confirmed => {}
         }
 
@@ -102,8 +120,8 @@ impl Standing {
         };
         let has_ended = self.claim.state == ClaimStatus::Confirmed
             && if self.checks.is_empty() {
-                // It put the owner on the roll, and was then withdrawn or rejected.
-                sent_at.is_none()
+                // It put the owner on the roll, and was then withdrawn or lost its photo.
+                sent_at.is_none() || (way == Some(Way::Photo) && !self.has_reviewable_photo())
             } else {
                 !self.checks.iter().any(Check::is_valid) && !self.has_lost_photo_approval()
             };

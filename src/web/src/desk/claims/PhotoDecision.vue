@@ -21,7 +21,7 @@ const { community, looked, isSeen } = defineProps<{
 const emit = defineEmits<{ decided: [outcome: Outcome]; stale: [] }>();
 
 const earlierRejection = computed(() =>
-  looked.value.claim.state === 'rejected'
+  looked.value.enrolment?.stage === 'rejected'
     ? PHOTO_TEXTS.wasRejected(PHOTO_REJECTIONS.find(({ value }) => value === looked.value.claim.reason)?.name)
     : undefined,
 );

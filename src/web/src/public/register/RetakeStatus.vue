@@ -57,7 +57,7 @@ const remedy = computed(() => {
 const heading = computed(() => {
   if (isMistyped.value) return TEXTS.checkDetails;
   if (remedy.value === 'retake') return TEXTS.retake;
-  return claim.value.state === 'rejected' ? TEXTS.rejected : TEXTS.closed;
+  return registration.enrolment.stage === 'rejected' ? TEXTS.rejected : TEXTS.closed;
 });
 /** An owner without a slip must not lose that choice. */
 const liveWay = computed(() => (registration.enrolment.way === 'no_slip' ? 'no_slip' : 'live'));

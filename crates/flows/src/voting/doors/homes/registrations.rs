@@ -42,7 +42,7 @@ impl Registration {
             stage: standing.stage(),
             since: claim.decided_at.or(enrolment.sent_at).unwrap_or(claim.created_at),
             has_no_slip: enrolment.way == Some(Way::NoSlip),
-            rejection: claim.reason,
+            rejection: standing.rejection(),
             hindrance: find_hindrance(poll, checks),
         }
     }
