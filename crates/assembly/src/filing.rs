@@ -22,6 +22,16 @@ const MINUTES_FOLDER: &str = "minutes";
 /// The folder for the signed summary table, which has the exact figures.
 pub const SUMMARY_FOLDER: &str = "summary";
 
+/// Lists the keys of the documents in a folder. A joint folder, such as `minutes,summary`, holds
+/// files that were uploaded together for several documents.
+pub fn list_keys(folder: &str) -> impl Iterator<Item = &str> {
+    folder.split(',')
+}
+
+pub fn holds(folder: &str, key: &str) -> bool {
+    list_keys(folder).any(|held| held == key)
+}
+
 /// The part of a result that a document states. If it changes, the document is outdated.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum ResultPart {

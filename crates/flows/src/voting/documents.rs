@@ -2,10 +2,13 @@
 //! may view and change it, and until when.
 
 use std::collections::{HashMap, HashSet};
+use std::iter;
 
 use serde_json::Value;
 use yepiao_assembly::course::Phase;
-use yepiao_assembly::filing::{PLEDGES_FOLDER, ResultPart, SUMMARY_FOLDER, list_papers};
+use yepiao_assembly::filing::{
+    PLEDGES_FOLDER, ResultPart, SUMMARY_FOLDER, holds, list_keys, list_papers,
+};
 use yepiao_store::accounts::{account, audit as audit_rows};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::duty;
@@ -96,12 +99,12 @@ pub fn check_access(
             || operation == Operation::Remove && poll.phase() > Phase::Closed
     } else {
         require_permission(Permission::SeeFiling, Permission::Prepare)?;
-        if folder == SUMMARY_FOLDER {
+        if holds(folder, SUMMARY_FOLDER) {
             exact_figures::check_may_see_totals(ctx, access, poll)?;
         }
 
-        let is_standard =
-            list_papers(&poll.items, poll.rules.rules()).iter().any(|paper| paper.key == folder);
+        let keys = list_papers(&poll.items, poll.rules.rules()).into_iter().map(|paper| paper.key);
+        let is_standard = keys.filter(|key| holds(folder, key)).eq(list_keys(folder));
         if !is_standard
             && folder != filing::ANSWER_FOLDER
             && !filing::checklist(ctx, poll)?.iter().any(|item| item.folder == folder)
@@ -126,7 +129,7 @@ fn owner_id(poll: &PollId, folder: &str) -> String {
 /// must already have checked that the user may see the folder.
 pub fn list(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File>> {
     let mut files = list_all(ctx, poll, folder)?;
-    if !files.is_empty() && ResultPart::stated_in(folder).is_some() {
+    if !files.is_empty() && list_keys(folder).any(|key| ResultPart::stated_in(key).is_some()) {
         let revisions = Revisions::load(ctx, poll)?;
         files.retain(|file| !revisions.is_file_outdated(folder, file));
     }
@@ -182,6 +185,28 @@ pub(crate) fn list_folders_with_files<'f>(
         &by_owner.keys().map(String::as_str).collect::<Vec<_>>(),
     )?;
     Ok(filled.iter().filter_map(|owner| by_owner.get(owner).copied()).collect())
+}
+
+/// Lists the joint folders that contain a file, each with its poll, using at most one query.
+pub(crate) fn list_joint_folders<'p>(
+    ctx: &mut Context<'_>,
+    polls: &[&'p PollId],
+) -> Result<Vec<(&'p PollId, String)>> {
+    let ids = || polls.iter().map(|poll| poll.as_str());
+    let Some((first, last)) = ids().min().zip(ids().max()) else { return Ok(Vec::new()) };
+
+    let owners = duty::list_joint_folders(ctx.conn, first, last)?;
+    let folders = owners.iter().filter_map(|owner| {
+        let (id, folder) = owner.split_once('/')?;
+        Some((*polls.iter().find(|poll| poll.as_str() == id)?, folder.to_owned()))
+    });
+    Ok(folders.collect())
+}
+
+/// Lists the folders in which a document of the filing can be: its own, and then the joint ones.
+pub fn list_folders_of(ctx: &mut Context<'_>, poll: &Poll, key: &str) -> Result<Vec<String>> {
+    let joint = list_joint_folders(ctx, &[&poll.row.id])?.into_iter().map(|(_, folder)| folder);
+    Ok(iter::once(key.to_owned()).chain(joint.filter(|folder| holds(folder, key))).collect())
 }
 
 /// Returns a file with its content. The caller must first check that the user may see it, and must

@@ -210,8 +210,13 @@ pub(crate) fn find_officer_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result
     let is_due = is_full_election
         && !poll.has_elected_nobody()
         && matches!(poll.phase(), Phase::Published | Phase::Final);
-    if !is_due || !documents::list(ctx, poll, MEMBERS_FOLDER)?.is_empty() {
+    if !is_due {
         return Ok(None);
+    }
+    for folder in documents::list_folders_of(ctx, poll, MEMBERS_FOLDER)? {
+        if !documents::list(ctx, poll, &folder)?.is_empty() {
+            return Ok(None);
+        }
     }
     if poll.has_provisional_result() && rulings::is_pending(ctx, poll)? {
         return Ok(None);

@@ -125,6 +125,16 @@ pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Ve
     Ok(rows.select(files::owner_id).load(conn)?)
 }
 
+/// The owners of the files in joint folders, such as `POLL/minutes,summary`, for the polls whose ids
+/// lie in this range.
+pub fn list_joint_folders(conn: &mut Connection, first: &str, last: &str) -> Result<Vec<String>> {
+    let rows = files::table
+        .filter(files::owner_kind.eq(OwnerKind::PaperSheet))
+        .filter(files::owner_id.between(first, format!("{last}z")))
+        .filter(files::owner_id.like("%/%,%"));
+    Ok(rows.select(files::owner_id).distinct().order(files::owner_id).load(conn)?)
+}
+
 /// The published and the closed recorded votes about the property company or the community's rules.
 pub fn list_recorded_votes(
     conn: &mut Connection,

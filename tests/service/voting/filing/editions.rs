@@ -84,6 +84,35 @@ fn members_and_tellers_get_neither_the_summary_nor_the_bundle(server: &Server) {
     }
 }
 
+fn a_joint_upload_supplies_only_the_documents_that_it_names(server: &Server) {
+    let (desk, _) = count_poll(server);
+    let chair = &desk.open.poll.chair;
+    let member = chair.add_staff(&desk.open.poll.community, "member");
+    let list_missing = || {
+        let filing = chair.get(&desk.poll_path("filing")).ok(200);
+        [0, 1, 2].map(|line| filing["checklist"][line]["missing"] == true)
+    };
+
+    for folder in ["summary,minutes", "minutes,minutes", "minutes,", "minutes,answer"] {
+        desk.upload_document(chair, folder).problem(404, "not_found");
+    }
+    let scan = desk.upload_document(chair, "minutes,summary").ok(201);
+    let scan =
+        desk.poll_path(&format!("documents/minutes,summary/{}", scan["id"].as_str().unwrap()));
+    assert_eq!(list_missing(), [true, false, false]);
+    member.get(&scan).problem(403, "forbidden");
+
+    let files = unzip(chair.get(&desk.poll_path("filing/bundle")).bytes);
+    let scans: Vec<_> = files.keys().filter(|name| name.starts_with("签字材料")).collect();
+    assert_eq!(scans, ["签字材料/02+03-1.pdf"]);
+    let cover = std::str::from_utf8(&files["00-备案材料清单.html"]).unwrap();
+    assert_eq!(cover.matches("签字材料/02+03，1 个文件").count(), 2);
+    assert_contains(cover, &["【缺】"]);
+
+    assert_eq!(chair.request("DELETE", &scan).send().status, 204);
+    assert_eq!(list_missing(), [true; 3]);
+}
+
 fn the_bundle_has_both_records_and_the_certificate_with_the_result_code(server: &Server) {
     let (desk, _) = count_poll(server);
     let result = server.get(&desk.open.path("result")).ok(200);
@@ -124,6 +153,7 @@ fn minutes_signed_on_the_day_of_the_result_are_still_true_when_they_are_filed(se
 }
 
 stories!(
+    a_joint_upload_supplies_only_the_documents_that_it_names,
     minutes_signed_on_the_day_of_the_result_are_still_true_when_they_are_filed,
     the_meeting_notice_says_who_sees_the_exact_areas,
     members_and_tellers_get_neither_the_summary_nor_the_bundle,

@@ -1,6 +1,7 @@
 //! Builds `filing.zip`, which contains everything that a government office or a court may ask for.
 //! Scans are written to a temporary file one at a time.
 
+use std::collections::HashSet;
 use std::fs::File;
 use std::io::Write as _;
 use std::sync::Arc;
@@ -36,6 +37,7 @@ use yepiao_store::{TimeDelta, Timestamp};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
+use crate::voting::filing::locate_scans;
 use crate::voting::filing::sheets::{self, SheetContext};
 
 pub(super) fn routes(router: &mut Router) {
@@ -128,14 +130,16 @@ fn build_bundle(
         )?;
     }
 
-    for (number, item) in (1_u32..).zip(filing::checklist(ctx, poll)?) {
-        bundle.add_folder(
-            ctx,
-            poll,
-            &item.folder,
-            &format!("签字材料/{number:02}"),
-            &item.name[0],
-        )?;
+    let checklist = filing::checklist(ctx, poll)?;
+    let mut added = HashSet::new();
+    for item in &checklist {
+        for folder in documents::list_folders_of(ctx, poll, &item.folder)? {
+            let name = locate_scans(&checklist, &folder);
+            let title = if folder == item.folder { &item.name[0] } else { &name };
+            if added.insert(folder.clone()) {
+                bundle.add_folder(ctx, poll, &folder, &name, title)?;
+            }
+        }
     }
 
     for (number, mandate) in (1_u32..).zip(mandates::list(ctx, source.access, poll, "", i64::MAX)?)
@@ -186,17 +190,22 @@ fn build_bundle(
         )?;
 
         let mut photos = Vec::new();
-        for (photo_number, posting) in
-            (1_u32..).zip(notices::list_postings(ctx, &notice, "", i64::MAX)?)
-        {
+        let postings = notices::list_postings(ctx, &notice, "", i64::MAX)?;
+        for (photo_number, posting) in (1_u32..).zip(&postings) {
             let (_, bytes) =
                 files::open(ctx, Owner(Kind::Posting, &posting.id), &posting.photo_id)?;
             let path = format!("{name}-{photo_number}.jpg");
             bundle.add(&path, &bytes)?;
-            photos.push((
-                path,
-                format!("{photo_number}. {}　{}", posting.place, source.format_time(posting.at)),
-            ));
+
+            // The log is never edited, so staff correct a mistaken photo by adding another.
+            let has_later = postings.iter().any(|other| {
+                other.place == posting.place
+                    && other.seen == posting.seen
+                    && other.id.as_str() > posting.id.as_str()
+            });
+            let note = if has_later { "（这一处后来另传了照片）" } else { "" };
+            let time = source.format_time(posting.at);
+            photos.push((path, format!("{photo_number}. {}　{time}{note}", posting.place)));
         }
         bundle.append_pages(pictures::render(
             &source.frame,

@@ -44,8 +44,8 @@ struct FolderPath {
     #[param(value_type = String)]
     poll: PollId,
     /// The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
-    /// signature list, or the `key`
-    /// of a checklist item.
+    /// signature list, or the `key` of a checklist item. For files that contain several of the
+    /// standard documents, join their keys with commas in the checklist's order: `minutes,summary`.
     folder: String,
 }
 

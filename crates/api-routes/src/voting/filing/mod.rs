@@ -14,7 +14,8 @@ use yepiao_api::{
     Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router,
     StaffCall, add_routes,
 };
-use yepiao_flows::voting::documents::{list as list_documents, list_all};
+use yepiao_assembly::filing::holds;
+use yepiao_flows::voting::documents::{list as list_documents, list_all, list_folders_of};
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions};
 use yepiao_flows::voting::memos::Memo;
 use yepiao_flows::voting::{chronology, polls};
@@ -25,6 +26,13 @@ use yepiao_store::ids::{MemoId, PollId};
 /// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
 /// checks that were added in later releases are reported in `warnings` instead.
 const GAP_KEYS: [&str; 4] = ["not_final", "result_not_posted", "objections", "boxes"];
+
+/// Names a folder's files in the bundle after their documents' numbers: `签字材料/02+03`.
+fn locate_scans(checklist: &[ChecklistItem], folder: &str) -> String {
+    let held = (1_u32..).zip(checklist).filter(|(_, item)| holds(folder, &item.folder));
+    let numbers: Vec<String> = held.map(|(number, _)| format!("{number:02}")).collect();
+    format!("签字材料/{}", numbers.join("+"))
+}
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, {
@@ -85,6 +93,11 @@ struct FilingItem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     outdated_files: Option<usize>,
+    /// The folders that hold the document: first its own, then any joint ones. Missing outside the
+    /// checklist.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    folders: Vec<String>,
 }
 
 /// The parts of the minutes that the service cannot fill in itself.
@@ -195,9 +208,15 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 
         let mut checklist = Vec::new();
         for ChecklistItem { folder, name: [zh, en] } in filing::checklist(ctx, &poll)? {
-            let (outdated, current): (Vec<_>, Vec<_>) = list_all(ctx, &poll, &folder)?
+            let folders = list_folders_of(ctx, &poll, &folder)?;
+            let mut files = Vec::new();
+            for folder in &folders {
+                files.extend(list_all(ctx, &poll, folder)?.into_iter().map(|file| (folder, file)));
+            }
+
+            let (outdated, current): (Vec<_>, Vec<_>) = files
                 .into_iter()
-                .partition(|file| revisions.is_file_outdated(&folder, file));
+                .partition(|(folder, file)| revisions.is_file_outdated(folder, file));
             checklist.push(FilingItem {
                 key: folder,
                 zh,
@@ -205,6 +224,7 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
                 missing: current.is_empty(),
                 files: current.len(),
                 outdated_files: (!outdated.is_empty()).then_some(outdated.len()),
+                folders,
             });
         }
 
@@ -216,6 +236,7 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
             missing: true,
             files: 0,
             outdated_files: None,
+            folders: Vec::new(),
         });
         let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) =
             lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));

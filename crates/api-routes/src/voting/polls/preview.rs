@@ -76,6 +76,10 @@ struct StepPreview {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
+    /// The other notices that are posted together with it.
+    companions: Vec<PreviewedNotice>,
+    /// Where the notices would be posted.
+    places: Vec<String>,
     /// The same warnings as in the timeline (`…/road`). For an announcement, warnings about its
     /// dates are included too.
     warnings: Vec<StepWarning>,
@@ -85,6 +89,17 @@ struct StepPreview {
     disclosure: Option<ResultDisclosure>,
     /// The poll's schedule after the step.
     plan: Vec<PlanStage>,
+}
+
+/// A notice as it would be drafted after a step.
+#[derive(Serialize, ToSchema)]
+struct PreviewedNotice {
+    kind: Kind,
+    parts: Vec<NoticePart>,
+    /// Present if the notice would be marked as entered on behalf of another organisation (代录).
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    relayed_by: Option<Enterer>,
 }
 
 fn parse_meeting(opens: &str, closes: &str) -> Result<Meeting, Error> {
@@ -180,6 +195,18 @@ fn preview_step(
             notices::state_credential_maker(ctx, &poll, &mut notice.text, maker);
         }
 
+        let mut companions = Vec::new();
+        for kind in notices::list_companions(ctx, &poll, kind)? {
+            let request = notices::DraftRequest { kind, ..request };
+            let draft = notices::create(ctx, access, &poll, request, host(service.public_url()))?;
+            let relayed_by = draft.find_mark(ctx)?;
+            companions.push(PreviewedNotice {
+                kind,
+                parts: to_notice_parts(draft.text.parts),
+                relayed_by,
+            });
+        }
+
         let warnings = findings.into_iter().map(StepWarning::from).collect();
         let plan =
             polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();
@@ -192,10 +219,21 @@ fn preview_step(
         };
         let relayed_by = notice.find_mark(ctx)?;
         let state = poll.phase();
+        let places = notice.places;
         let notice = to_notice_parts(notice.text.parts);
         reply::json(
             200,
-            &StepPreview { state, kind, notice, relayed_by, warnings, disclosure, plan },
+            &StepPreview {
+                state,
+                kind,
+                notice,
+                relayed_by,
+                companions,
+                places,
+                warnings,
+                disclosure,
+                plan,
+            },
         )
     })
 }

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use yepiao_assembly::board::{EntryKind, Remainder};
 use yepiao_assembly::course::Phase;
-use yepiao_assembly::filing::MEMBERS_FOLDER;
+use yepiao_assembly::filing::{MEMBERS_FOLDER, holds};
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_store::accounts::community::Community;
@@ -178,6 +178,11 @@ pub(super) fn load_polls(
     )?;
     let mut with_member_list: HashSet<PollId> =
         member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
+    for (poll, folder) in documents::list_joint_folders(ctx, &published)? {
+        if holds(&folder, MEMBERS_FOLDER) {
+            with_member_list.insert(poll.to_owned());
+        }
+    }
 
     let mut results = HashMap::new();
     for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {

@@ -118,6 +118,7 @@ pub fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem
         // A document that the result made unnecessary stays on the list if it was uploaded.
         if needed.iter().any(|other| other.key == paper.key)
             || documents::has_files(ctx, &poll.row.id, paper.key)?
+            || documents::list_folders_of(ctx, poll, paper.key)?.len() > 1
         {
             standard_docs.push(paper);
         }

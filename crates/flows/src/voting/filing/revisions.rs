@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use yepiao_assembly::filing::{MEMBERS_FOLDER, ResultPart};
+use yepiao_assembly::filing::{MEMBERS_FOLDER, ResultPart, list_keys};
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
 use yepiao_store::Timestamp;
 use yepiao_store::base::file::File;
@@ -116,7 +116,8 @@ impl Revisions {
     }
 
     pub fn is_file_outdated(&self, folder: &str, file: &File) -> bool {
-        ResultPart::stated_in(folder).is_some_and(|part| self.has_changed_since(&file.id, part))
+        let mut parts = list_keys(folder).filter_map(ResultPart::stated_in);
+        parts.any(|part| self.has_changed_since(&file.id, part))
     }
 
     /// Whether the office received or accepted a result that has since been corrected.
@@ -136,7 +137,10 @@ impl Revisions {
     /// Whether the current winners have signed a member list. It shows that they have met, even if
     /// its figures are outdated.
     pub(crate) fn has_list_by_winners(&self, ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-        let lists = documents::list_all(ctx, poll, MEMBERS_FOLDER)?;
+        let mut lists = Vec::new();
+        for folder in documents::list_folders_of(ctx, poll, MEMBERS_FOLDER)? {
+            lists.extend(documents::list_all(ctx, poll, &folder)?);
+        }
         Ok(lists.iter().any(|file| !self.has_changed_since(&file.id, ResultPart::Winners)))
     }
 }

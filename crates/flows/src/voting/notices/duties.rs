@@ -110,6 +110,18 @@ pub(crate) fn list_required_notices(
     Ok(required)
 }
 
+/// Lists the other notices that have to be finalised together with the one of this kind.
+pub fn list_companions(ctx: &mut Context<'_>, poll: &Poll, kind: Kind) -> Result<Vec<Kind>> {
+    let required = list_required_notices(ctx, poll)?;
+    let Some(first) = required.iter().find(|notice| notice.kind == kind && !notice.is_frozen())
+    else {
+        return Ok(Vec::new());
+    };
+
+    let round = required.iter().filter(|notice| notice.can_be_grouped_with(first));
+    Ok(round.map(|notice| notice.kind).filter(|other| *other != kind).collect())
+}
+
 /// The ids of the corrections that are final, but not posted in all their places. After voting,
 /// only those that announce the latest ruling still matter.
 pub(crate) fn list_unposted_corrections(

@@ -29,7 +29,7 @@ pub use credential_maker::state_credential_maker;
 pub(crate) use current::{CurrentNotice, find_current_notice, load_meeting_notices};
 pub(crate) use disclosed::find_notice_without_ruling;
 pub use disclosed::is_superseded;
-pub use duties::PostingStatus;
+pub use duties::{PostingStatus, list_companions};
 pub(crate) use duties::{
     RequiredNotice, find_meeting_posting, find_nomination_dates, list_required_notices,
     list_unposted_corrections,

@@ -11,6 +11,7 @@ use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExcha
 use yepiao_flows::voting::{counting, documents};
 use yepiao_flows::{Context, Error, OptionExt};
 
+use crate::voting::filing::locate_scans;
 use crate::voting::filing::sheets::result::{describe_secrecy, format_total};
 use crate::voting::filing::sheets::{Report, SheetContext};
 
@@ -35,16 +36,21 @@ pub(super) fn build_checklist(
 
     sheet.add_heading("一、签字材料");
     let mut rows = Vec::new();
-    for (number, ChecklistItem { folder, name: [name, _] }) in
-        (1..).zip(filing::checklist(ctx, poll)?)
-    {
-        let location = match documents::list(ctx, poll, &folder)?.len() {
-            0 => "【缺】".to_owned(),
-            files => format!("签字材料/{number:02}，{files} 个文件"),
-        };
+    let checklist = filing::checklist(ctx, poll)?;
+    for (number, ChecklistItem { folder, name: [name, _] }) in (1..).zip(&checklist) {
+        let mut locations = Vec::new();
+        for folder in documents::list_folders_of(ctx, poll, folder)? {
+            let files = documents::list(ctx, poll, &folder)?.len();
+            if files > 0 {
+                locations.push(format!("{}，{files} 个文件", locate_scans(&checklist, &folder)));
+            }
+        }
+
+        let location =
+            if locations.is_empty() { "【缺】".to_owned() } else { locations.join("；") };
         rows.push(vec![
             Cell::Number(number),
-            Cell::Text(name),
+            Cell::Text(name.clone()),
             Cell::Text(location),
             Cell::text("□"),
         ]);
