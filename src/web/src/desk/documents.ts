@@ -1,20 +1,38 @@
 /** Uploads scans and photos to a poll's document folders. */
-import { api } from './client.ts';
+import { api, read } from './client.ts';
 
 /** The file types that the server accepts, for a file input's `accept` attribute. */
 export const SCANS = 'image/jpeg,image/png,image/webp,application/pdf';
 
+interface FolderPath {
+  readonly community: string;
+  readonly poll: string;
+  readonly folder: string;
+}
+
+/** Returns the files of an input and empties it, so that the same files can be chosen again. */
+export function takeFiles({ target }: Event): File[] {
+  const input = target as HTMLInputElement;
+  const files = [...(input.files ?? [])];
+  input.value = '';
+  return files;
+}
+
 /** Uploads the files one at a time to preserve page order. The server ignores duplicates, so it is safe to retry. */
 export async function uploadDocuments(
-  path: { community: string; poll: string; folder: string },
+  path: FolderPath,
   files: readonly File[],
+  onAdded?: (id: string) => void,
 ): Promise<void> {
   const headers = { 'Content-Type': 'application/octet-stream' };
-  for (const file of files)
-    await api.POST('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', {
-      params: { path },
-      headers,
-      body: '',
-      bodySerializer: () => file,
-    });
+  for (const file of files) {
+    const request = { params: { path }, headers, body: '', bodySerializer: () => file };
+    const { id } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', request));
+    onAdded?.(id);
+  }
+}
+
+export async function removeDocument(path: FolderPath, file: string): Promise<void> {
+  const params = { path: { ...path, file } };
+  await api.DELETE('/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}', { params });
 }

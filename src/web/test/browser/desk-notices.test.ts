@@ -1,10 +1,11 @@
 /** Tests drafting, finalising and printing notices, and photographing them once posted. */
 import type { Schema } from '../../src/base/asked.ts';
+import { DAY } from '../../src/desk/local-time.ts';
 import { readCodes } from './copier.ts';
-import { inspect, sitDown } from './desk.ts';
+import { confirmWarnings, inspect, sitDown } from './desk.ts';
 import { expect, test as base } from './fixtures.ts';
 import { axeViolations, open, shoot } from './site.ts';
-import { Stage } from './stage.ts';
+import { HELPER, Stage } from './stage.ts';
 import { SCAN } from './story.ts';
 import { readCode } from './voter.ts';
 
@@ -37,37 +38,36 @@ test('the meeting notice is drafted, finalised and posted', async ({ browser, pr
     expect(await page.locator('main').innerText()).not.toMatch(/还没到时候|结果公示|产生办法/);
     await inspect(page, 'notices');
     await page.getByRole('button', { name: '起草' }).first().click();
-    await page.getByRole('heading', { name: '都填好了' }).waitFor();
+    await expect(page.getByLabel('贴在哪里')).toHaveValue('3栋公告栏');
     await inspect(page, 'notice-draft');
-    await page.getByText('改公告的文字').click();
+    await page.getByRole('button', { name: '修改文字' }).click();
     // The contact details are prefilled from the poll.
     await page.getByRole('textbox', { name: '异议' }).waitFor();
     expect(await page.getByRole('textbox', { name: '异议' }).inputValue()).toContain(
       '受理人：王书记；地点：社区服务站；电话：0431-88880000',
     );
-    expect(await page.getByLabel('贴在哪里').inputValue()).toBe('3栋公告栏');
-    expect(await axeViolations(page)).toEqual([]);
+    await inspect(page, 'notice-editor');
 
     const known = await page.getByRole('textbox', { name: '异议' }).inputValue();
     expect(known).toMatch(/请在投票开始（.+）前/);
     await page.getByRole('textbox', { name: '异议' }).fill(known.replace(/投票开始（.+）前/, '【请填写】前'));
-    expect(await page.locator('.draft-preview mark').allInnerTexts()).toEqual(['【请填写】']);
-    // An incomplete notice cannot be finalised, and the empty field gets focus.
-    await page.getByRole('button', { name: '写好了，定稿' }).click();
+    await expect(page.locator('.draft-preview')).not.toContainText('请在投票开始（');
+    await page.getByRole('button', { name: '保存', exact: true }).click();
+    // The console suggests a deadline. Without one, the notice cannot be finalised, and the empty field gets focus.
+    await page.getByLabel('有异议的，哪天以前提').fill('');
+    await expect(page.locator('.paper mark')).toHaveText(['【请填写】']);
+    await page.getByRole('button', { name: '读过了，定稿' }).click();
     await page.getByLabel('有异议的，哪天以前提').and(page.locator(':focus')).waitFor();
     await page.keyboard.type('投票开始');
     await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门');
     await page.getByRole('button', { name: '保存草稿' }).click();
     await page.getByText('草稿已经保存').waitFor();
     expect((await fetchNotice(stage)).places).toEqual(['3栋公告栏', '小区东门', '西门']);
-    // Any further edit has to be previewed again.
-    await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门\n');
-    await page.getByRole('button', { name: '写好了，定稿' }).click();
-    const dialog = page.getByRole('dialog');
-    await dialog.getByText('一个字也不能再改').waitFor();
-    expect(await dialog.locator('article').textContent()).toContain('请在投票开始前向筹备组书面提出');
+    await page.getByText('一个字也不能再改').waitFor();
+    await expect(page.locator('.paper')).toContainText('请在投票开始前向筹备组书面提出');
     expect(await axeViolations(page)).toEqual([]);
-    await dialog.getByRole('button', { name: '定稿' }).click();
+    await page.getByRole('button', { name: '读过了，定稿' }).click();
+    await page.getByRole('button', { name: '关闭' }).click();
     await page.getByText('3 个位置，0 个已拍照').waitFor();
     expect(await readCode(page, page.locator('.to-phone svg').first())).toBe(page.url());
     expect(await axeViolations(page)).toEqual([]);
@@ -94,13 +94,15 @@ test('the meeting notice is drafted, finalised and posted', async ({ browser, pr
     const { page, complaints, close } = await sitDown(browser, program, canvasser, screenOf(stage));
     await page.setViewportSize({ width: 390, height: 844 });
     await page.getByRole('link', { name: '去张贴、拍照' }).click();
-    await page.getByText('还没有照片的位置').waitFor();
+    await page.getByText('0 个已拍照').waitFor();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     const photo = { name: 'a.jpg', mimeType: 'image/jpeg', buffer: await page.screenshot({ type: 'jpeg' }) };
-    await page.getByLabel('一次上传多张照片').setInputFiles([{ ...photo, name: '西门.jpg' }, photo]);
-    await page.getByRole('dialog').waitFor();
-    expect(await axeViolations(page)).toEqual([]);
-    await page.getByRole('button', { name: '上传 2 张' }).click();
+    // Nothing says which two of the three locations these photos show.
+    await page.getByLabel('一次上传多张照片').setInputFiles([photo, photo]);
+    await page.getByText('没有上传：选了 2 张').waitFor();
+    expect((await fetchNotice(stage)).hung?.missing).toHaveLength(3);
+
+    await page.getByLabel('一次上传多张照片').setInputFiles(['西门.jpg', '3.jpg'].map((name) => ({ ...photo, name })));
     await page.getByText('3 个位置，2 个已拍照').waitFor();
     expect((await fetchNotice(stage)).hung?.missing).toEqual(['小区东门']);
 
@@ -114,8 +116,21 @@ test('the meeting notice is drafted, finalised and posted', async ({ browser, pr
     const { next } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
     expect(next?.blockers.map(({ code }) => code)).not.toContain('notice_not_posted');
 
+    // Correcting a photo does not move the time of posting.
+    const posted = await fetchNotice(stage);
+    await program.wait(120);
+    await Promise.all([
+      page.waitForResponse(/postings\?place/),
+      page.getByLabel('传错了，重传 西门').setInputFiles(SCAN),
+    ]);
+    const log = await stage.chair.ok<{ items: Schema<'Posting'>[] }>(
+      'GET',
+      `${stage.path}/notices/${posted.id}/postings`,
+    );
+    expect(log.items.map(({ place }) => place)).toEqual(['西门', '3栋公告栏', '小区东门', '西门']);
+    expect((await fetchNotice(stage)).hung?.since).toBe(posted.hung?.since);
+
     await shoot(page, 'notice-posted');
-    await page.getByText(/^已经拍照的位置/).click();
     await page.getByRole('button', { name: '看照片 小区东门' }).click();
     await page.getByRole('dialog').getByRole('img').waitFor();
     expect(await axeViolations(page)).toEqual([]);
@@ -197,25 +212,24 @@ test('the first notice asks once for the contact and the group’s founding date
     联系人: '李大姐',
   };
   await page.getByLabel('联系人').waitFor();
-  expect(await page.locator('form.draft > .field > label').allInnerTexts()).toEqual([
-    ...Object.keys(answers),
+  expect(await page.locator('form.draft .field > label').allInnerTexts()).toEqual([
     '贴在哪里',
+    ...Object.keys(answers),
   ]);
   await inspect(page, 'notice-gaps');
 
   for (const [label, text] of Object.entries(answers)) await page.getByLabel(label).fill(text);
-  await page.getByRole('button', { name: '写好了，定稿' }).click();
-  // Going back shows the fields again.
-  await page.getByRole('dialog').getByRole('button', { name: '再改改' }).click();
+  // The answers survive a visit to the editor.
+  await page.getByRole('button', { name: '修改文字' }).click();
+  await page.getByRole('button', { name: '取消' }).click();
   expect(await page.getByLabel('有异议的，哪天以前提').inputValue()).toBe('3月9日');
   await page.getByLabel('有异议的，哪天以前提').fill('3月10日');
   await page.getByLabel('筹备组哪天成立的').fill('2026-03-01');
 
-  await page.getByRole('button', { name: '写好了，定稿' }).click();
-  await page.getByRole('dialog').getByText('已于2026年3月1日成立').waitFor();
-  await page.getByRole('dialog').getByText('3月10日').first().waitFor();
-  await page.getByRole('dialog').getByRole('button', { name: '定稿' }).click();
-  await page.getByText('还没有照片的位置').waitFor();
+  await expect(page.locator('.paper')).toContainText(/已于2026年3月1日成立[^]*3月10日/);
+  await page.getByRole('button', { name: '读过了，定稿' }).click();
+  await page.getByRole('button', { name: '关闭' }).click();
+  await page.getByText('0 个已拍照').waitFor();
   await shoot(page, 'notice-final');
 
   expect((await stage.chair.ok<Schema<'Poll'>>('GET', `${polls}/${id}`)).contact).toMatchObject({
@@ -239,3 +253,47 @@ test('the first notice asks once for the contact and the group’s founding date
   expect(await axeViolations(owner.page)).toEqual([]);
   await owner.context.close();
 });
+
+for (const [reading, isFinalised] of [
+  ['has not read them', false],
+  ['has read them, but unticks the box', false],
+  ['has read them', true],
+] as const)
+  test(`a step ${isFinalised ? 'finalises' : 'only drafts'} its notices if the chair ${reading}`, async ({
+    browser,
+    program,
+  }) => {
+    const stage = await Stage.new(program);
+    await stage.says(HELPER);
+    await stage.importRoll();
+    const community = `/api/v1/communities/${stage.community}`;
+    const { name, address, rules, time_zone: zone } = await stage.chair.ok<Schema<'Community'>>('GET', community);
+    const formed = new Date((await program.now()) - DAY).toISOString().slice(0, 10);
+    await stage.chair.change(
+      'PUT',
+      community,
+      { name, address, rules, time_zone: zone, group_formed_on: formed },
+      community,
+    );
+
+    const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}`);
+    await page.getByRole('button', { name: /公布业主名册$/ }).click();
+
+    const dialog = page.getByRole('dialog');
+    const box = dialog.getByLabel('同时定稿');
+    await expect(box).toBeChecked();
+    const previewed = await dialog.locator('.paper [class^=as-]').allTextContents();
+    if (reading.includes('unticks')) await box.uncheck();
+    if (isFinalised) await box.scrollIntoViewIfNeeded();
+    await confirmWarnings(page);
+    await dialog.getByRole('button', { name: '公布业主名册', exact: true }).click();
+
+    if (isFinalised) {
+      await expect(page.locator('.sheet-paper .notice')).toHaveCount(3);
+      expect(await page.locator('.notice .text, .notice h2').allTextContents()).toEqual(previewed);
+    } else {
+      await expect(page.getByRole('button', { name: /定稿$/ })).toBeEnabled();
+      expect(await fetchNotice(stage)).not.toHaveProperty('digest');
+    }
+    await close();
+  });

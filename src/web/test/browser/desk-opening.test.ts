@@ -23,15 +23,17 @@ test('the announcement fits one screen, asks nothing about the QR codes, and loc
   await page.getByRole('button', { name: /发布会议公告$/ }).click();
 
   const dialog = page.getByRole('dialog');
-  await expect(dialog.locator('.paper')).toContainText('二维码由本系统制作，管系统的人在技术上能替没投票的业主投票');
+  await expect(dialog.locator('.paper').first()).toContainText(
+    '二维码由本系统制作，管系统的人在技术上能替没投票的业主投票',
+  );
   await shoot(page, 'desk-announce');
   for (const part of ['.checks', '.voting-days', '.note.warn', 'summary', '.button.main'])
     await expect(dialog.locator(part).first()).toBeInViewport({ ratio: 1 });
 
   await chooseAuthority(page);
-  await expect(dialog.locator('.paper')).toContainText('二维码由独立的制作方制作');
+  await expect(dialog.locator('.paper').first()).toContainText('二维码由独立的制作方制作');
   await dialog.getByLabel(/^请独立的制作方/).uncheck();
-  await expect(dialog.locator('.paper')).toContainText('二维码由本系统制作，');
+  await expect(dialog.locator('.paper').first()).toContainText('二维码由本系统制作，');
 
   await confirmWarnings(page);
   await dialog.getByRole('button', { name: '发布会议公告', exact: true }).click();

@@ -56,7 +56,7 @@ test('one building votes on a roof repair and shares its cost', async ({ browser
     const page = await openScreen('');
     await page.getByRole('button', { name: new RegExp(`${name}$`) }).click();
     const dialog = page.getByRole('dialog');
-    await dialog.locator('.paper').waitFor();
+    await dialog.locator('.paper').first().waitFor();
     const text = await dialog.innerText();
     await confirmWarnings(page);
     await postponeLocks(page);
@@ -132,7 +132,7 @@ test('one building votes on a roof repair and shares its cost', async ({ browser
       const early = await openScreen('');
       await early.getByRole('button', { name: /提前发布会议公告$/ }).click();
       await early.getByLabel(/为什么不等满/).fill('屋顶漏雨');
-      await early.getByRole('dialog').locator('.paper').waitFor();
+      await early.getByRole('dialog').locator('.paper').first().waitFor();
       await stage.waitFor('roll');
       expect(await takeStep('发布会议公告')).toContain('金额：10,000.00 元');
     },

@@ -136,7 +136,7 @@ test('choosing too early a start date shows an explanation before the poll is an
   await page.getByRole('button', { name: /发布会议公告$/ }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox', { name: /名册/ }).fill('街道同意');
-  await dialog.locator('.paper').waitFor();
+  await dialog.locator('.paper').first().waitFor();
   const firstDay = dialog.getByLabel('投票开始', { exact: true }).last();
   const reason = dialog.getByRole('textbox', { name: /^会议公告期/ });
   const lastDay = dialog.getByLabel('投票截止', { exact: true }).last();
@@ -148,7 +148,7 @@ test('choosing too early a start date shows an explanation before the poll is an
   // The reason field appears as soon as the date falls within the notice period, and disappears when it does not.
   await firstDay.fill(addDays(proposed, -10));
   await reason.fill('屋顶漏雨');
-  await dialog.locator('.paper').waitFor();
+  await dialog.locator('.paper').first().waitFor();
   expect(await dialog.locator('.checks').innerText()).toMatch(
     /与投票时间重叠[^]*名册公示期、会议公告期。.*请求法院撤销/,
   );

@@ -110,7 +110,6 @@ test('a miscounted result is corrected, and later annulled by a court', { tag: '
 
     await pressButton(chair, '公布结果');
     const dialog = chair.getByRole('dialog');
-    await dialog.locator('.fold summary').click();
     await dialog.locator('.paper').waitFor();
     await expect.poll(() => dialog.locator('.disclosure p').count()).toBe(1);
     await shoot(chair, 'result-publish');
@@ -201,11 +200,6 @@ test('a miscounted result is corrected, and later annulled by a court', { tag: '
     const chair = await openAs(stage.chair);
     await chair.locator('main a[href*="/notices/write/"][href*="result"]').first().click();
     await chair.getByRole('button', { name: /定稿$/ }).click();
-    const confirm = chair.getByRole('dialog').getByRole('button', { name: '定稿' });
-    await confirm.or(chair.getByText('还没有照片的位置')).waitFor();
-    if (await confirm.isVisible()) await confirm.click();
-
-    await chair.getByRole('button', { name: /^打印/ }).click();
     const notice = await chair.locator('.sheet-paper .notice', { hasText: '（更正）' }).first().innerText();
     await shoot(chair, 'notice-corrected');
     expect(notice).toContain('两行抄反了');

@@ -42,6 +42,10 @@ export class Story {
   readonly notices: Record<string, { readonly text: string; readonly digest: string }> = {};
   /** The kinds of the notices that were posted together. */
   readonly rounds: string[][] = [];
+  /** Whether the chair reads a step's notices to their end, which finalises them with the step. */
+  readsPreviews = true;
+  /** Whether her last step has finalised its notices. */
+  #hasFinalised = false;
   readonly #logins = new Map<Page, string>();
   /** Pages whose sessions expired when the clock was advanced. */
   #signedOut = new Set<Page>();
@@ -136,53 +140,67 @@ export class Story {
     await dialog.locator('.checks, .step-result').first().waitFor();
     this.warnings[name] = await dialog.locator('.checks .found b').allInnerTexts();
     await confirmWarnings(page);
+    await this.#readPreview(dialog);
     await dialog.getByRole('button', { name: button, exact: true }).click();
     await dialog.waitFor({ state: 'detached' });
   }
 
-  /** Previews and confirms the next step. Returns the dialog's text. */
+  async #readPreview(dialog: Locator): Promise<void> {
+    const end = dialog.getByLabel('同时定稿');
+    this.#hasFinalised = this.readsPreviews && (await end.count()) > 0;
+    if (!this.#hasFinalised) return;
+
+    await end.scrollIntoViewIfNeeded();
+    await expect(end).toBeInViewport();
+  }
+
+  /** Previews and confirms the next step. Returns the dialog's text, apart from a result's notice. */
   async takeStep(page: Page, name: string): Promise<string> {
     if (!page.url().endsWith('#/')) await openProgress(page);
     await page.getByRole('button', { name, exact: true }).click();
     const dialog = page.getByRole('dialog');
     const hasNotice = name !== '开始审查报名';
-    if (hasNotice) await dialog.locator('.paper').waitFor({ state: 'attached' });
+    if (hasNotice) await dialog.locator('.paper').first().waitFor();
     if (name === '公布结果') await dialog.locator('.step-result').waitFor();
-    const essentials = dialog.locator('.note.warn').first().or(dialog.locator('.paper .title, .button.main'));
+    const title = dialog.locator('.paper .title').first();
+    const essentials = dialog.locator('.note.warn').first().or(title).or(dialog.locator('.button.main'));
     if (hasNotice && name !== '公布结果') expect(await inSight(essentials), name).toBe(3);
 
     await shoot(page, `step-${name}`);
-    const text = await dialog.innerText();
+    const repeated = name === '公布结果' ? await dialog.locator('.step-notices').innerText() : '';
+    const text = (await dialog.innerText()).replace(repeated, '');
     await this.confirmStep(page, name);
-    await page.getByText(name === '发布会议公告' ? '已经定下投票的时间' : `已完成：${name}`).waitFor();
+    const confirmation = name === '发布会议公告' ? '已经定下投票的时间' : `已完成：${name}`;
+    await page.getByText(this.#hasFinalised ? '已经定稿。' : confirmation).waitFor();
     return text;
   }
 
-  /** The chair finalises and prints the notices that her last step opened. `poster` photographs them at `places`. */
+  /** The chair prints the notices that her last step opened, finalising them if needed. `poster` photographs them at `places`. */
   async postDueNotices(stage: Stage, chair: Page, poster: Page, places: readonly string[]): Promise<void> {
     await stage.chair.signIn();
     const { warnings } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
-    const kinds = warnings.filter(({ code }) => code === 'notice_unwritten').map(({ notice = '' }) => notice);
+    const due = warnings.filter(({ code }) => code === 'notice_unwritten' || code === 'notice_unposted');
+    const kinds = due.map(({ notice = '' }) => notice);
     if (kinds.length === 0) return;
     this.rounds.push(kinds);
 
     await this.watch.measure(`公告 ${kinds.join()}`, async () => {
-      await this.#freezes(stage, chair, places);
+      if (!this.#hasFinalised) await this.#finalise(chair, places);
+      await chair.locator('.printout').waitFor();
+      await this.#recordNotices(stage, chair, places);
       const titles = chair.locator('.sheet-paper .notice h1');
       await expect.poll(async () => new Set(await titles.allTextContents()).size).toBe(kinds.length);
       await printSheet(chair);
 
       if (poster !== chair) await this.reopenConsole(poster, chair.url());
-      for (const [done, place] of places.entries()) {
-        await poster.getByLabel(new RegExp(`选照片\\s*${place}`)).setInputFiles(SCAN);
-        await poster.getByText(`${done + 1} 个已拍照`).waitFor();
-      }
+      await poster.getByLabel(places.length > 1 ? '一次上传多张照片' : '选照片').setInputFiles(places.map(() => SCAN));
+      await poster.getByText(`${places.length} 个已拍照`).waitFor();
       if (poster !== chair) await chair.reload();
       await chair.getByRole('link', { name: '去看下一步' }).waitFor();
     });
   }
 
-  async #freezes(stage: Stage, page: Page, places: readonly string[]): Promise<void> {
+  async #finalise(page: Page, places: readonly string[]): Promise<void> {
     const where = page.getByLabel('贴在哪里');
     if ((await where.inputValue()) !== places.join('\n')) await where.fill(places.join('\n'));
     for (const [label, answer] of Object.entries(NOTICE_ANSWERS)) {
@@ -191,8 +209,9 @@ export class Story {
     }
 
     await page.getByRole('button', { name: /定稿$/ }).click();
-    await page.locator('.printout').waitFor();
+  }
 
+  async #recordNotices(stage: Stage, page: Page, places: readonly string[]): Promise<void> {
     for (const id of page.url().split('/').pop()?.split(',') ?? []) {
       const notice = await stage.chair.ok<Schema<'Notice'>>('GET', `${stage.path}/notices/${id}`);
       expect(notice.places).toEqual(places);

@@ -5,7 +5,7 @@ import { ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { t } from '../../i18n/index.ts';
-import { SCANS, uploadDocuments } from '../documents.ts';
+import { SCANS, takeFiles, uploadDocuments } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FolderPart from '../parts/FolderPart.vue';
 import { TEXTS } from './words.ts';
@@ -17,6 +17,8 @@ const { community, poll, folder } = defineProps<{
   /** The folder's display name. */
   name: string;
   files: number;
+  /** The folders that hold this document together with others. */
+  jointFolders?: readonly string[];
   mayAdd: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
@@ -24,11 +26,8 @@ const path = { community, poll, folder };
 const isOpen = ref(false);
 const { sending, problem, send } = useForm();
 
-async function upload(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  await send(() => uploadDocuments(path, [...(input.files ?? [])]).finally(() => emit('changed')));
-  input.value = '';
-}
+const upload = (event: Event): Promise<void> =>
+  send(() => uploadDocuments(path, takeFiles(event)).finally(() => emit('changed')));
 </script>
 
 <template>
@@ -50,6 +49,10 @@ async function upload(event: Event): Promise<void> {
     <Teleport v-if="isOpen" to="#content">
       <DialogFrame :heading="name" @close="isOpen = false">
         <FolderPart v-bind="path" :name="name" @changed="$emit('changed')" />
+        <template v-for="joint in jointFolders" :key="joint">
+          <h3>{{ t(TEXTS.together) }}</h3>
+          <FolderPart v-bind="path" :folder="joint" :name="t(TEXTS.together)" @changed="$emit('changed')" />
+        </template>
       </DialogFrame>
     </Teleport>
   </div>

@@ -3,7 +3,7 @@
  * Filing (备案): staff print, sign and upload the documents, download them as a bundle, and record the office's
  * response.
  */
-import { Download, Files, FolderCheck, Printer, Scale, TriangleAlert } from 'lucide';
+import { Download, Files, FolderCheck, Printer, Scale, TriangleAlert, Upload } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { hasShares } from '../../base/money.ts';
@@ -16,6 +16,7 @@ import { useQuery } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { api, download, read } from '../client.ts';
+import { SCANS, takeFiles } from '../documents.ts';
 import ShareButtons from '../scope/ShareButtons.vue';
 import { maySeeExactFigures } from '../exact-figures.ts';
 import { saveBytes } from '../file.ts';
@@ -28,12 +29,14 @@ import { readResult } from '../result/result.ts';
 import { findFilingDay } from '../timeline/dates.ts';
 import { isCounted } from '../timeline/progress.ts';
 import { WARNING_PLACES } from '../timeline/warnings.ts';
+import { tell } from '../told.ts';
 import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
 import FilesButton from './FilesButton.vue';
 import './filing.css';
 import FinishPart from './FinishPart.vue';
 import MinutesDialog from './MinutesDialog.vue';
 import OfficePart from './OfficePart.vue';
+import PagesDialog from './PagesDialog.vue';
 import { fetchSheets, listPapers, type Sheet } from './papers.ts';
 import PapersTable from './PapersTable.vue';
 import { describeDaysLeft, judgeFiling } from './verdict.ts';
@@ -83,6 +86,34 @@ const save = (): Promise<void> =>
     saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), t(TEXTS.fileName)),
   );
 
+const missingPapers = computed(
+  () =>
+    filingQuery.value?.papers.filter(
+      ({ files, isWithheld, isRequested }) => files === 0 && !isWithheld && !isRequested,
+    ) ?? [],
+);
+/** Printing asks for the minutes first, so staff who have written them are taken to have printed. */
+const isPrinted = computed(
+  () => mayEdit.value && missingPapers.value.length > 1 && !!filingQuery.value?.filing.minutes.host,
+);
+const chosenPages = shallowRef<File[]>([]);
+
+async function closePages(): Promise<void> {
+  chosenPages.value = [];
+  await refresh();
+  if (filingQuery.value?.verdict.next !== 'download' || !filingQuery.value.seesAreas) return;
+
+  await save();
+  if (!problem.value) tell(TEXTS.downloading);
+}
+
+/** Recording the office's acceptance leads straight on to the last step. */
+const isJustAnswered = ref(false);
+async function onAnswered(): Promise<void> {
+  isJustAnswered.value = filingQuery.value?.verdict.next !== 'finish';
+  await refresh();
+}
+
 const printout = shallowRef<{ html: string; name: string }>();
 const print = (sheets: readonly Sheet[], name: string): Promise<void> =>
   send(async () => void (printout.value = { html: await fetchSheets(path, sheets), name }));
@@ -124,10 +155,17 @@ async function onMinutesSaved(): Promise<void> {
       >
         <AppIcon :icon="Download" />{{ t(TEXTS.download) }}
       </button>
+      <label
+        v-if="mayEdit && missingPapers.length > 1"
+        class="button file"
+        :class="{ main: verdict.next === 'print' && isPrinted }"
+      >
+        <AppIcon :icon="Upload" />{{ t(TEXTS.uploadAll) }}<input type="file" multiple :accept="SCANS" @change="chosenPages = takeFiles($event)" />
+      </label>
       <button
         type="button"
         class="button"
-        :class="{ main: verdict.next === 'print' }"
+        :class="{ main: verdict.next === 'print' && !isPrinted }"
         :disabled="sending"
         @click="beginPrinting"
       >
@@ -145,7 +183,13 @@ async function onMinutesSaved(): Promise<void> {
         </p>
         <p v-if="counted && !seesAreas" class="small">{{ t(TEXTS.chairHasAreas) }}</p>
       </div>
-      <FinishPart v-if="verdict.next === 'finish'" :key="filing.warnings.length" v-bind="path" @done="refresh" />
+      <FinishPart
+        v-if="verdict.next === 'finish'"
+        :key="filing.warnings.length"
+        v-bind="path"
+        :opens-at-once="isJustAnswered"
+        @done="refresh"
+      />
       <div v-else-if="verdict.isDue" class="progress">
         <p class="row small">
           {{ t(TEXTS.ready) }}<b class="end">{{ t(TEXTS.readyOf(ready, papers.length)) }}</b>
@@ -191,7 +235,7 @@ async function onMinutesSaved(): Promise<void> {
           :counted-at="details.periods.find(({ period }) => period === 'filing')?.began"
           :filing="filing"
           :may-edit="mayEdit"
-          @changed="refresh"
+          @changed="onAnswered"
         />
       </div>
       <div v-if="counted" class="grid filing-folds">
@@ -225,6 +269,14 @@ async function onMinutesSaved(): Promise<void> {
         </FoldPart>
       </div>
     </template>
+    <PagesDialog
+      v-if="chosenPages.length > 0"
+      v-bind="path"
+      :files="chosenPages"
+      :papers="missingPapers"
+      @close="closePages"
+      @done="closePages"
+    />
     <MinutesDialog
       v-if="minutesPurpose"
       v-bind="path"

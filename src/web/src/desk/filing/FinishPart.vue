@@ -8,7 +8,7 @@ import StepButton from '../timeline/StepButton.vue';
 import { rolesIn, usePlace } from '../work.ts';
 import { TEXTS } from './words.ts';
 
-const { community, poll } = defineProps<{ community: string; poll: string }>();
+const { community, poll } = defineProps<{ community: string; poll: string; opensAtOnce: boolean }>();
 defineEmits<{ done: [] }>();
 const progressQuery = useQuery(() => readProgress(community, poll));
 const context = usePlace();
@@ -20,7 +20,7 @@ const context = usePlace();
     v-slot="{ value: progress }"
     :asked="progressQuery"
   >
-    <StepButton :progress="progress" main :label="TEXTS.finish" @done="$emit('done')" />
+    <StepButton :progress="progress" main :opens-at-once="opensAtOnce" :label="TEXTS.finish" @done="$emit('done')" />
   </AskedPart>
   <p v-else>{{ t(TEXTS.chairFinishes) }}</p>
 </template>

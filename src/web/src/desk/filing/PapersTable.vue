@@ -41,7 +41,7 @@ function describeState(files: number, outdatedFiles: number): Bilingual {
       </thead>
       <tbody>
         <tr
-          v-for="({ key, name, note, sheet, source, isWithheld, files, outdatedFiles }, index) in papers"
+          v-for="({ key, name, note, sheet, source, isWithheld, files, outdatedFiles, jointFolders }, index) in papers"
           :key="key"
           :class="{ lacking: isCounted && files === 0, wanted: key === highlightedKey && files === 0 }"
         >
@@ -82,6 +82,7 @@ function describeState(files: number, outdatedFiles: number): Bilingual {
               :folder="key"
               :name="t(name)"
               :files="files + outdatedFiles"
+              :joint-folders="jointFolders"
               :may-add="mayEdit"
               @changed="$emit('changed')"
             />

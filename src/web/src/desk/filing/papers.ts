@@ -22,6 +22,9 @@ export interface Paper {
   readonly files: number;
   /** The files that describe an earlier result, which `files` leaves out. */
   readonly outdatedFiles: number;
+  readonly jointFolders: readonly string[];
+  /** Whether the office asked for it in addition. Such a document cannot be uploaded with others. */
+  readonly isRequested?: boolean;
 }
 
 const FROM_COMPANIES = bilingual('向各家要', 'from the companies');
@@ -71,15 +74,16 @@ const WITHHELD: Partial<Paper> = {
 const REQUESTED_NOTE = bilingual('街道：请另交这一份', 'Requested by the office');
 
 export function listPapers({ checklist, dealings }: Schema<'Filing'>, hasShares: boolean, seesAreas: boolean): Paper[] {
-  return checklist.map(({ key, zh, en, files, outdated_files: outdatedFiles = 0 }) => ({
+  return checklist.map(({ key, zh, en, files, outdated_files: outdatedFiles = 0, folders = [] }) => ({
     key,
     name: bilingual(zh, en),
     files,
     outdatedFiles,
+    jointFolders: folders.slice(1),
     ...KNOWN_DOCUMENTS[key],
     ...(key === 'fund_shares' && hasShares && { sheet: 'shares' as const }),
     ...(key === 'summary' && !seesAreas && WITHHELD),
-    ...(dealings.some(({ id }) => id === key) && { note: REQUESTED_NOTE }),
+    ...(dealings.some(({ id }) => id === key) && { note: REQUESTED_NOTE, isRequested: true }),
   }));
 }
 

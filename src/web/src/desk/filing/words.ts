@@ -58,6 +58,16 @@ export const TEXTS = {
   ownPaper: bilingual('自己准备', 'provide your own'),
   uploadSigned: bilingual('签字后上传', 'Signed copy'),
   upload: bilingual('上传', 'Upload'),
+  uploadAll: bilingual('一起上传', 'Upload together'),
+  whichPapers: (count: number) =>
+    bilingual(`这 ${count} 个文件里，有哪些签好字的材料？`, 'Which signed documents did you choose?'),
+  allPapers: bilingual('全都有', 'All of these'),
+  tooFewPages: bilingual(
+    '照片比勾选的材料还少。请只勾拍到了的材料。',
+    'There are fewer photos than documents. Tick only those that you photographed.',
+  ),
+  together: bilingual('和别的材料一起上传的文件', 'Files uploaded with other documents'),
+  downloading: bilingual('材料齐了，备案包正在下载。', 'All documents are ready, and the bundle is downloading.'),
   uploadFirst: bilingual('先传这一份', 'this one first'),
   files: (count: number) => bilingual(`${count} 个文件`, `${count} ${count === 1 ? 'file' : 'files'}`),
   state: bilingual('状态', 'Status'),

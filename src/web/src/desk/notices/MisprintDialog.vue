@@ -71,7 +71,7 @@ async function draftCorrection(): Promise<void> {
   const params = { path: noticePath, header: { 'If-Match': version } };
   await read(api.PUT(route, { params, body: { parts, places: draft.places } }));
 
-  await router.push(linkTo(`notices/round/${id}`, path.community, path.poll));
+  await router.push(linkTo(`notices/${id}`, path.community, path.poll));
 }
 </script>
 

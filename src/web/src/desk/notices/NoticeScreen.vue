@@ -1,6 +1,6 @@
 <script setup lang="ts">
-/** Shows one notice, either as a draft to edit or as a final notice to print, post and photograph. */
-import { computed } from 'vue';
+/** Shows one notice, either as a draft to finalise or as a final notice to print, post and photograph. */
+import { computed, ref } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
@@ -13,12 +13,12 @@ import NoticeText from '../parts/NoticeText.vue';
 import { readTimeline } from '../timeline/progress.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import DetourPanel from './DetourPanel.vue';
-import DraftForm from './DraftForm.vue';
 import { findMeetingNoticeDeadline } from './due.ts';
 import PostingPart from './PostingPart.vue';
 import './notices.css';
 import { explainReplaced, findCandidateListProblem } from './outdated.ts';
 import { mayPost } from './posting.ts';
+import RoundForm from './RoundForm.vue';
 import { TEXTS } from './words.ts';
 
 const { community, poll, notice } = defineProps<{ community: string; poll: string; notice: string }>();
@@ -52,10 +52,9 @@ const noticeQuery = useQuery(async () => {
   };
 });
 
-/**
- * Scrolls up after finalising, because the button is at the end of a long draft and the next steps start at the top.
- */
-async function showSteps(): Promise<void> {
+const isJustFinalised = ref(false);
+
+async function reload(): Promise<void> {
   await noticeQuery.again();
   window.scrollTo(0, 0);
 }
@@ -84,19 +83,18 @@ async function showSteps(): Promise<void> {
       :poll="pollDetails"
       :notices="[versionedNotice.value]"
       :due="due"
+      :prints-at-once="isJustFinalised"
       :can-edit="canEdit"
       :can-post="mayPost(roles)"
       @changed="noticeQuery.again()"
     />
-    <DraftForm
+    <RoundForm
       v-else-if="canEdit"
-      :community="community"
-      :poll="poll"
-      :own="versionedNotice"
-      :convener="pollDetails.convener"
-      :contact="pollDetails.contact"
+      :poll="pollDetails"
+      :drafts="[versionedNotice]"
       :can-finalise="roles.includes('chair')"
-      @frozen="showSteps"
+      :reload="reload"
+      @finalised="isJustFinalised = true"
     />
     <NoticeText
       v-else

@@ -3,7 +3,7 @@
  * One posting location of a notice. The photo stays in memory until its upload succeeds, because stairwells often have
  * no signal.
  */
-import { onBeforeUnmount, ref, shallowRef, useId } from 'vue';
+import { onBeforeUnmount, ref, shallowRef } from 'vue';
 import { randomKey, useForm } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
 import { COMMON_TEXTS } from '../../base/words.ts';
@@ -13,11 +13,13 @@ import { moment } from '../calendar.ts';
 import { download } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { TEXTS as BOARD_TEXTS } from './board-words.ts';
+import PhotoButton from './PhotoButton.vue';
 import { sendPosting, type NoticePath } from './posting.ts';
 import { TEXTS } from './words.ts';
 
-const { path, missing, place, last, canPost } = defineProps<{
+const { path, paths, missing, place, last, canPost } = defineProps<{
   path: NoticePath;
+  paths: readonly NoticePath[];
   missing: readonly NoticePath[];
   place: string;
   /** The latest posting record for this location. */
@@ -28,7 +30,6 @@ const { path, missing, place, last, canPost } = defineProps<{
   isRound: boolean;
 }>();
 const emit = defineEmits<{ recorded: []; drop: [] }>();
-const id = useId();
 const { sending, problem, wrong, send } = useForm();
 
 interface Photo {
@@ -38,24 +39,27 @@ interface Photo {
 }
 const pendingPhoto = shallowRef<Photo>();
 
-const sendPhoto = (): Promise<void> =>
+/** Shows which photo was recorded here, so that a mistake is noticed. */
+const thumbnail = ref('');
+
+/** Without a file, this repeats the upload that failed. */
+const upload = (file?: File, seen: Photo['seen'] = 'hangs'): Promise<void> =>
   send(async () => {
-    if (!pendingPhoto.value) return;
+    if (file) pendingPhoto.value = { file: await prepared(file), seen, key: randomKey() };
+    const photo = pendingPhoto.value;
+    if (!photo) return;
 
-    const { file, seen, key } = pendingPhoto.value;
-    await sendPosting(seen === 'hangs' ? missing : [path], { place, seen }, file, key);
+    const shown = missing.length > 0 ? missing : paths;
+    await sendPosting(shown, { place, seen: photo.seen }, photo.file, photo.key);
     pendingPhoto.value = undefined;
-    emit('recorded');
+    URL.revokeObjectURL(thumbnail.value);
+    thumbnail.value = URL.createObjectURL(photo.file);
   });
+defineExpose({ place, upload });
 
-async function onPhotoPicked(event: Event, seen: Photo['seen']): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  const [file] = input.files ?? [];
-  input.value = '';
-  if (!file) return;
-
-  pendingPhoto.value = { file: await prepared(file), seen, key: randomKey() };
-  await sendPhoto();
+async function record(file?: File, seen?: Photo['seen']): Promise<void> {
+  await upload(file, seen);
+  if (!problem.value) emit('recorded');
 }
 
 const photoUrl = ref('');
@@ -73,11 +77,15 @@ const viewPhoto = (): Promise<void> =>
       ),
     );
   });
-onBeforeUnmount(closePhoto);
+onBeforeUnmount(() => {
+  closePhoto();
+  URL.revokeObjectURL(thumbnail.value);
+});
 </script>
 
 <template>
   <li>
+    <img v-if="thumbnail" class="thumbnail" :src="thumbnail" :alt="t(TEXTS.photoOfNotice)" />
     <span class="place">
       <strong lang="zh-CN">{{ place }}</strong>
       <small v-if="last?.seen === 'hangs'">✓ {{ t(moment(last.at)) }}</small>
@@ -91,47 +99,12 @@ onBeforeUnmount(closePhoto);
             {{ ' ' }}{{ place }}
           </span>
         </button>
-        <input
-          v-if="!isRound"
-          :id="`${id}-gone`"
-          class="unseen"
-          type="file"
-          accept="image/*"
-          capture="environment"
-          @change="onPhotoPicked($event, 'gone')"
-        />
-        <label v-if="!isRound" :for="`${id}-gone`" class="small-button">
-          {{ t(TEXTS.gone) }}<span class="unseen" lang="zh-CN">
-            {{ ' ' }}{{ place }}
-          </span>
-        </label>
+        <PhotoButton :label="TEXTS.replace" :place="place" @chosen="record" />
+        <PhotoButton v-if="!isRound" :label="TEXTS.gone" :place="place" camera @chosen="record($event, 'gone')" />
       </template>
       <template v-else>
-        <input
-          :id="`${id}-take`"
-          class="unseen"
-          type="file"
-          accept="image/*"
-          capture="environment"
-          @change="onPhotoPicked($event, 'hangs')"
-        />
-        <label :for="`${id}-take`" class="button">
-          {{ t(TEXTS.photo) }}<span class="unseen" lang="zh-CN">
-            {{ ' ' }}{{ place }}
-          </span>
-        </label>
-        <input
-          :id="`${id}-choose`"
-          class="unseen"
-          type="file"
-          accept="image/*"
-          @change="onPhotoPicked($event, 'hangs')"
-        />
-        <label :for="`${id}-choose`" class="small-button">
-          {{ t(TEXTS.album) }}<span class="unseen" lang="zh-CN">
-            {{ ' ' }}{{ place }}
-          </span>
-        </label>
+        <PhotoButton :label="TEXTS.photo" :place="place" camera large @chosen="record" />
+        <PhotoButton :label="TEXTS.album" :place="place" @chosen="record" />
         <button v-if="canDrop" type="button" class="small-button" @click="emit('drop')">
           {{ t(BOARD_TEXTS.drop) }}<span class="unseen" lang="zh-CN">
             {{ ' ' }}{{ place }}
@@ -143,7 +116,7 @@ onBeforeUnmount(closePhoto);
       ✗ {{ wrong['at'] ?? problem.message }}
       <template v-if="pendingPhoto">
         {{ t(TEXTS.kept) }}
-        <button type="button" class="small-button" @click="sendPhoto">{{ t(TEXTS.again) }}</button>
+        <button type="button" class="small-button" @click="record()">{{ t(TEXTS.again) }}</button>
       </template>
     </p>
     <DialogFrame v-if="photoUrl" :heading="place" @close="closePhoto">

@@ -1,26 +1,26 @@
 <script setup lang="ts">
 /** Helps staff post final notices together, with one print job and one photo per location. */
-import { computed, shallowRef, useId, watch } from 'vue';
-import FoldPart from '../../base/parts/FoldPart.vue';
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import QrCode from '../../base/QrCode.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
-import { t } from '../../i18n/index.ts';
+import { t, type Bilingual } from '../../i18n/index.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
+import { takeFiles } from '../documents.ts';
 import { linkTo } from '../link.ts';
 import { quiet, told } from '../told.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
-import BatchDialog from './BatchDialog.vue';
 import DroppedPlaces from './DroppedPlaces.vue';
 import DropPlaceDialog from './DropPlaceDialog.vue';
 import type { Due } from './due.ts';
 import FinalText from './FinalText.vue';
+import { matchPlaces } from './match.ts';
 import PlaceLine from './PlaceLine.vue';
 import { readBoards, type Board } from './posting.ts';
 import PrintButtons from './PrintButtons.vue';
-import { describePostingDeadline, photosCount, postedAt, TEXTS } from './words.ts';
+import { describePhotoMismatch, describePostingDeadline, photosCount, postedAt, TEXTS } from './words.ts';
 
 const { community, poll, notices, canEdit, canPost } = defineProps<{
   community: string;
@@ -75,18 +75,25 @@ function onPlaceDropped(): void {
 }
 
 const pageUrl = location.href;
-const batchId = useId();
-const batch = shallowRef<readonly File[]>([]);
+const lines = useTemplateRef('lines');
+const isSendingBatch = ref(false);
+const batchNote = shallowRef<Bilingual>();
 
-function pickBatch(event: Event): void {
-  const input = event.target as HTMLInputElement;
-  batch.value = [...(input.files ?? [])];
-  input.value = '';
-}
+async function uploadBatch(event: Event): Promise<void> {
+  // The order in which the photos were taken follows the photographer's route from board to board.
+  const photos = takeFiles(event).sort((one, other) => one.lastModified - other.lastModified);
+  const places = matchPlaces(
+    photos.map(({ name }) => name),
+    pendingBoards.value.map(({ place }) => place),
+  );
+  batchNote.value = places ? TEXTS.batchCheck : describePhotoMismatch(photos.length, pendingBoards.value.length);
+  if (!places) return;
 
-async function closeBatch(): Promise<void> {
-  batch.value = [];
+  isSendingBatch.value = true;
+  for (const [index, place] of places.entries())
+    await lines.value?.find((line) => line?.place === place)?.upload(photos[index]);
   await onPostingRecorded();
+  isSendingBatch.value = false;
 }
 </script>
 
@@ -129,46 +136,33 @@ async function closeBatch(): Promise<void> {
           <QrCode v-if="hasPublicAddress()" :text="pageUrl" :label="t(TEXTS.toPhone)" />
           <div class="grow">
             <p>{{ t(TEXTS.hangNote) }}</p>
-            <p v-if="pendingBoards.length > 1" class="picks">
-              <input :id="batchId" class="unseen" type="file" accept="image/*" multiple @change="pickBatch" />
-              <label :for="batchId" class="button">{{ t(TEXTS.batch) }}</label>
-            </p>
+            <label v-if="pendingBoards.length > 1" class="button file">
+              {{ t(TEXTS.batch) }}<input type="file" accept="image/*" multiple :disabled="isSendingBatch" @change="uploadBatch" />
+            </label>
           </div>
         </div>
         <p v-if="!singleNotice"><strong>{{ t(TEXTS.photoOfAll) }}</strong></p>
-        <h3>{{ t(TEXTS.missing) }}</h3>
-        <ul class="places">
-          <PlaceLine
-            v-for="board in pendingBoards"
-            :key="board.place"
-            v-bind="board"
-            :can-drop="isChair && !board.last && boards.length > 1"
-            :is-round="!singleNotice"
-            :can-post="canPost"
-            @recorded="onPostingRecorded"
-            @drop="boardToDrop = board"
-          />
-        </ul>
       </template>
-      <FoldPart v-if="completedBoards.length > 0" :title="`${t(TEXTS.done)} (${completedBoards.length})`">
-        <p v-if="canPost" class="soft">{{ t(TEXTS.seeNote) }}</p>
-        <ul class="places">
-          <PlaceLine
-            v-for="board in completedBoards"
-            :key="board.place"
-            v-bind="board"
-            :is-round="!singleNotice"
-            :can-post="canPost"
-            @recorded="onPostingRecorded"
-          />
-        </ul>
-      </FoldPart>
+      <p v-if="batchNote" class="panel warn" role="alert">{{ t(batchNote) }}</p>
+      <ul class="places">
+        <PlaceLine
+          v-for="board in [...pendingBoards, ...completedBoards]"
+          :key="board.place"
+          ref="lines"
+          v-bind="board"
+          :can-drop="isChair && !board.last && boards.length > 1"
+          :is-round="!singleNotice"
+          :can-post="canPost"
+          @recorded="onPostingRecorded"
+          @drop="boardToDrop = board"
+        />
+      </ul>
+      <p v-if="canPost && completedBoards.length > 0" class="soft">{{ t(TEXTS.seeNote) }}</p>
     </AskedPart>
     <DroppedPlaces :community="community" :notices="notices" :can-restore="isChair" @restored="emit('changed')" />
   </section>
 
   <DropPlaceDialog v-if="boardToDrop" :board="boardToDrop" @close="boardToDrop = undefined" @done="onPlaceDropped" />
-  <BatchDialog v-if="batch.length > 0" :files="batch" :boards="pendingBoards" @close="closeBatch" />
 
   <FinalText v-if="singleNotice" :community="community" :notice="singleNotice" :can-edit="canEdit" />
   <template v-else>

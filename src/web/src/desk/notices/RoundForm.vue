@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Edits drafts that will be posted together. It asks for each missing value once, and shows the full texts before they
- * are finalised.
+ * Finalises a draft, or several that will be posted together. It asks for each missing value once, and shows the full
+ * texts.
  */
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import { useForm } from '../../base/form.ts';
@@ -10,24 +10,23 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { nameKind } from '../../public/notices/words.ts';
-import { api, readVersion, type Versioned } from '../client.ts';
+import { api, read, readVersion, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { linkTo } from '../link.ts';
-import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
-import { shareAnswers } from './answers.ts';
-import { listLikelyMistakes } from './doubts.ts';
-import { freeze } from './freeze.ts';
+import { createAnswerSaver, proposeAnswers } from './answers.ts';
+import { describeRound, takeApproval } from './approval.ts';
+import { listCautions } from './doubts.ts';
+import DraftForm from './DraftForm.vue';
 import GapFields from './GapFields.vue';
-import { fillPlaceholders, listPlaceholders, type Gap } from './gaps.ts';
-import { listWarnings, formatToday, proposeObjectionDeadline, splitPlaces } from './known.ts';
+import { fillForToday, listPlaceholders, type Gap } from './gaps.ts';
+import { listWarnings, needsDates, splitPlaces } from './known.ts';
 import { TEXTS } from './words.ts';
 
 type Notice = Schema<'Notice'>;
 
-const { poll, drafts, reload } = defineProps<{
+const { poll, drafts, canFinalise, reload } = defineProps<{
   poll: Schema<'Poll'>;
   drafts: readonly Versioned<Notice>[];
   /** Whether the user can finalise the notices. */
@@ -36,18 +35,14 @@ const { poll, drafts, reload } = defineProps<{
 }>();
 const emit = defineEmits<{ finalised: [] }>();
 const path = { community: poll.community, poll: poll.id };
-const answers = shareAnswers(poll.community, poll.id, poll.contact);
+const saveAnswers = createAnswerSaver(poll);
 const { fields } = useDraft(`round/${drafts.map(({ value }) => value.id).join()}`, {
-  values: { until: proposeObjectionDeadline(), ...answers.known },
+  values: proposeAnswers(poll),
   places: [...new Set(drafts.flatMap(({ value }) => value.places))].join('\n'),
 });
 const places = computed(() => splitPlaces(fields.places));
 
-/** Returns the text to show and save. Notices that are posted together all get today's date. */
-const fillInParts = ({ parts }: Notice): Notice['parts'] =>
-  fillPlaceholders(parts, fields.values).map((part) =>
-    part.part === 'date' ? { ...part, text: formatToday() } : part,
-  );
+const fillInParts = ({ parts }: Notice): Notice['parts'] => fillForToday(parts, fields.values);
 
 /** Each placeholder's field appears next to the first notice that contains it. */
 function listOwnGaps(notice: Notice, index: number): Gap[] {
@@ -61,13 +56,10 @@ const listFaults = ({ missing }: Notice): string[] =>
     .filter(({ code, pointer }) => code !== 'part_unfinished' && pointer !== '/places')
     .map(({ text, english }) => t({ zh: text, en: english }));
 
-function listNoticeWarnings(notice: Notice): string[] {
-  const parts = fillInParts(notice);
-  const cautions = listLikelyMistakes(parts);
-  if (notice.kind === 'group_formed') cautions.push(TEXTS.checkGroup);
-  else if (namesPreparatoryGroup({ convener: poll.convener, contact: parts })) cautions.push(TEXTS.staleContact);
-  return [...listWarnings(notice), ...cautions.map((caution) => t(caution))];
-}
+const listNoticeWarnings = (notice: Notice): string[] => [
+  ...listWarnings(notice),
+  ...listCautions(notice.kind, fillInParts(notice), poll.convener).map((caution) => t(caution)),
+];
 
 async function store(): Promise<Versioned<Notice>[]> {
   const saved: Versioned<Notice>[] = [];
@@ -79,7 +71,7 @@ async function store(): Promise<Versioned<Notice>[]> {
     );
   }
 
-  await answers.save(fields.values);
+  await saveAnswers(fields.values);
   return saved;
 }
 
@@ -110,16 +102,38 @@ async function finalise(): Promise<void> {
     isRejected.value = saved.some(({ value }) => value.missing.length > 0);
     if (isRejected.value) return;
 
-    for (const { value, version } of saved) await freeze({ ...path, notice: value.id }, version);
+    for (const { value, version } of saved) {
+      const params = { path: { ...path, notice: value.id }, header: { 'If-Match': version } };
+      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze', { params }));
+    }
+
     void loadWork();
     tell(TEXTS.frozenNow);
     emit('finalised');
   });
 }
+
+const shown = drafts.map(({ value }) => ({ kind: value.kind, parts: fillInParts(value) }));
+const isApproved = takeApproval(describeRound(shown, places.value));
+if (isApproved && canFinalise && drafts.every(({ value }) => value.warnings.length === 0)) void finalise();
+
+const editedId = ref(drafts.length === 1 ? drafts.find(({ value }) => needsDates(value))?.value.id : undefined);
+const edited = computed(() => drafts.find(({ value }) => value.id === editedId.value));
+
+function edit(id: string): void {
+  editedId.value = id;
+  window.scrollTo(0, 0);
+}
+
+async function closeEditor(): Promise<void> {
+  await reload();
+  editedId.value = undefined;
+}
 </script>
 
 <template>
-  <form ref="form" class="draft round" novalidate @submit.prevent>
+  <DraftForm v-if="edited" v-bind="path" :own="edited" :answers="fields.values" @close="closeEditor" />
+  <form v-else ref="form" class="draft round" novalidate @submit.prevent>
     <FormProblem :problem="problem" />
     <p v-if="isRejected" class="panel bad" role="alert">{{ t(TEXTS.incomplete) }}</p>
     <div class="card">
@@ -135,14 +149,14 @@ async function finalise(): Promise<void> {
     </div>
 
     <section v-for="({ value: notice }, index) in drafts" :key="notice.id" class="card">
-      <h2>{{ t(nameKind(notice.kind)) }}</h2>
+      <h2 v-if="drafts.length > 1">{{ t(nameKind(notice.kind)) }}</h2>
       <p v-for="fault in listFaults(notice)" :key="fault" class="panel bad">{{ fault }}</p>
       <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="highlightsEmptyFields" />
       <p v-for="caution in listNoticeWarnings(notice)" :key="caution" class="panel warn">{{ caution }}</p>
       <NoticeText :kind="notice.kind" :parts="fillInParts(notice)" :relayed-by="notice.relayed_by" />
-      <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">
-        {{ t(drafts.length > 1 ? TEXTS.editAlone : TEXTS.editOne) }}
-      </RouterLink>
+      <button type="button" class="small-button" :disabled="sending" @click="edit(notice.id)">
+        {{ t(TEXTS.edit) }}
+      </button>
     </section>
 
     <div class="card">

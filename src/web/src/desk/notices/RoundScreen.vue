@@ -55,7 +55,7 @@ async function reload(): Promise<void> {
 <template>
   <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ t(TEXTS.back) }}</RouterLink></p>
   <AskedPart v-slot="{ value: { pollDetails, due, drafts, finals } }" :asked="screenQuery">
-    <h1>{{ t(ids.length > 1 ? roundHeading(ids.length) : TEXTS.postOne) }}</h1>
+    <h1>{{ t(roundHeading(ids.length)) }}</h1>
     <template v-if="drafts.length > 0">
       <RoundForm
         v-if="canEdit"

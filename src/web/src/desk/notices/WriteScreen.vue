@@ -70,8 +70,6 @@ async function findNotice(kind: Schema<'NoticeKind'>): Promise<string | undefine
 }
 
 const initialPath = router.currentRoute.value.path;
-/** A draft that follows a step rarely needs the editor, so it is shown ready to finalise even if it is alone. */
-const prefersRound = router.currentRoute.value.query['view'] === 'round';
 const redirectQuery = useQuery(async () => {
   const ids: string[] = [];
   for (const kind of new Set(kinds.split(',') as Schema<'NoticeKind'>[])) {
@@ -79,7 +77,7 @@ const redirectQuery = useQuery(async () => {
     if (id) ids.push(id);
   }
 
-  const screen = `${ids.length > 1 || prefersRound ? 'notices/round' : 'notices'}/${ids.join(',')}`;
+  const screen = `${ids.length > 1 ? 'notices/round' : 'notices'}/${ids.join(',')}`;
   if (router.currentRoute.value.path !== initialPath) return;
 
   // Navigating clears the confirmation of the step that led here.

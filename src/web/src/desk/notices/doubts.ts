@@ -5,6 +5,8 @@ import { serviceNow } from '../../base/service.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { isMistypedMobile } from '../items/contact.ts';
 import { toLocal } from '../local-time.ts';
+import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
+import { TEXTS } from './words.ts';
 
 function findPastDeadline(text: string): Bilingual[] {
   const found = text.match(/请在\s*(\d{4})[年./-](\d{1,2})[月./-](\d{1,2})/);
@@ -35,4 +37,12 @@ function findMistypedMobile(text: string): Bilingual[] {
 export function listLikelyMistakes(parts: readonly NoticePart[]): Bilingual[] {
   const text = parts.map((part) => part.text).join('\n');
   return [...findPastDeadline(text), ...findMistypedMobile(text)];
+}
+
+/** Lists what the chair should check before she finalises a notice. */
+export function listCautions(kind: string, parts: readonly NoticePart[], convener: string): Bilingual[] {
+  const cautions = listLikelyMistakes(parts);
+  if (kind === 'group_formed') cautions.push(TEXTS.checkGroup);
+  else if (namesPreparatoryGroup({ convener, contact: parts })) cautions.push(TEXTS.staleContact);
+  return cautions;
 }

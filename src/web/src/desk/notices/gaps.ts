@@ -5,6 +5,7 @@
 import { dayNamed } from '../../base/figures.ts';
 import type { NoticePart } from '../../base/notice.ts';
 import { bilingual, chineseOnly, type Bilingual } from '../../i18n/text.ts';
+import { formatToday } from './known.ts';
 import { PARTS, TEXTS } from './words.ts';
 
 export interface Gap {
@@ -127,7 +128,7 @@ function formatValue({ key, isDate }: Gap, values: Readonly<Record<string, strin
 }
 
 /** Fills in the placeholders from `values`. Placeholders without a value are left in place. */
-export function fillPlaceholders<Part extends NoticePart>(
+function fillPlaceholders<Part extends NoticePart>(
   parts: readonly Part[],
   values: Readonly<Record<string, string>>,
 ): Part[] {
@@ -139,3 +140,10 @@ export function fillPlaceholders<Part extends NoticePart>(
     );
   return parts.map((part) => ({ ...part, text: fill(part) }));
 }
+
+/** Returns the text to show and save. A notice bears the date on which it is finalised. */
+export const fillForToday = <Part extends NoticePart>(
+  parts: readonly Part[],
+  values: Readonly<Record<string, string>>,
+): Part[] =>
+  fillPlaceholders(parts, values).map((part) => (part.part === 'date' ? { ...part, text: formatToday() } : part));

@@ -1,14 +1,12 @@
 /** Helpers for the placeholders, warnings and dates in a draft notice. */
 import { dayNamed } from '../../base/figures.ts';
+import { findPart } from '../../base/notice.ts';
 import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { chineseOnly, locale } from '../../i18n/index.ts';
 import { DAY, toLocal } from '../local-time.ts';
 
 export const GAP = chineseOnly('【请填写】');
-
-/** Counts the unfilled placeholders in a text. */
-export const countPlaceholders = (text: string): number => text.split(GAP).length - 1;
 
 /** The service gives each warning twice: in Chinese, then in English. */
 export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>
@@ -27,6 +25,17 @@ export const splitPlaces = (text: string): string[] =>
     .split('\n')
     .map((line) => line.trim())
     .filter(Boolean);
+
+export const isAboutVoting = (kind: string): boolean =>
+  ['meeting', 'voting_opens', 'reminder', 'extension'].includes(kind);
+
+/** Whether staff choose the dates that the notice announces. */
+export const hasOwnDates = ({ kind, parts }: Schema<'Notice'>): boolean =>
+  !isAboutVoting(kind) && findPart(parts, 'time_window') !== '';
+
+/** Whether the user still has to choose the dates, because the server could only default them to today. */
+export const needsDates = (notice: Schema<'Notice'>): boolean =>
+  hasOwnDates(notice) && (notice.window === undefined || findPart(notice.parts, 'time_window') === GAP);
 
 const RANGE_SEPARATOR = chineseOnly(' 至 ');
 const END_OF_DAY = ' 24:00';

@@ -20,8 +20,7 @@ export async function openDueNotices(
 
   const rounds = list?.tasks.filter((one) => one.poll === poll && one.kind === 'write_notice' && isDue(one));
   const task = rounds?.find(({ screen }) => screen.split(/[/,]/).includes(kind));
-  if (task && router.currentRoute.value.path === startingPath)
-    await router.push({ path: linkTo(task.screen, community, poll), query: { view: 'round' } });
+  if (task && router.currentRoute.value.path === startingPath) await router.push(linkTo(task.screen, community, poll));
 
   tell(message);
 }

@@ -13,6 +13,8 @@ export interface NoticePath {
 /** A posting location and the status of a group of notices there. */
 export interface Board {
   readonly place: string;
+  /** The notices that belong here. */
+  readonly paths: readonly NoticePath[];
   /** The notices that still need a photo here. */
   readonly missing: readonly NoticePath[];
   /** The notice that `last` refers to. A notice that still needs a photo takes priority. */
@@ -45,8 +47,9 @@ export async function readBoards(community: string, notices: readonly Schema<'No
 
     for (const place of places) {
       const last = postings.get(place);
-      const board = boards.get(place) ?? { place, missing: [], path, last };
-      boards.set(place, last?.seen === 'hangs' ? board : { place, missing: [...board.missing, path], path, last });
+      const board = boards.get(place) ?? { place, paths: [], missing: [], path, last };
+      const gap = last?.seen === 'hangs' ? {} : { missing: [...board.missing, path], path, last };
+      boards.set(place, { ...board, ...gap, paths: [...board.paths, path] });
     }
   }
   return [...boards.values()];

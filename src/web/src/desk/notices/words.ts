@@ -29,14 +29,6 @@ export const TEXTS = {
     '请对照筹备组真正的名单，核对组长和成员的姓名。不对的、漏掉的，在定稿前改过来。',
     'Check the names of the chair and members against the group’s official list. Correct any mistakes or omissions before finalising.',
   ),
-  filled: bilingual('都填好了，请把公告读一遍', 'Everything is filled in; please read the notice'),
-  fillFirst: bilingual('请先填这几项', 'Fill these in first'),
-  draftNote: bilingual(
-    '草稿只有工作人员看得见。其余的已经按本次表决写好。',
-    'Only staff can see this draft. The rest of the notice has been filled in for you.',
-  ),
-  reword: bilingual('改公告的文字', 'Change the wording'),
-  oldDate: bilingual('落款的日期不是今天。', 'The notice is not dated today.'),
   toNextStep: bilingual('去看下一步', 'Next step'),
   days: bilingual('公告说的是哪几天', 'Dates covered by the notice'),
   from: bilingual('从', 'From'),
@@ -51,7 +43,6 @@ export const TEXTS = {
     '每行一个位置，下一份公告会沿用。全部附件只贴一处：写了大门等楼栋以外的位置，就贴在那里，否则贴在第一行。',
     'One location per line. The next notice reuses them. The attachments go to the first location that is not a building, such as the gate, or else to the first line.',
   ),
-  today: bilingual('改成今天', 'Change to today'),
   save: bilingual('保存草稿', 'Save the draft'),
   saved: bilingual('草稿已经保存', 'Draft saved'),
   discard: bilingual('删掉草稿', 'Discard the draft'),
@@ -60,12 +51,9 @@ export const TEXTS = {
     'This cannot be undone, but you can start a new draft.',
   ),
   discarded: bilingual('草稿已经删掉', 'Draft discarded'),
-  check: bilingual('写好了，定稿', 'Finalise the notice'),
   chairOnly: withTitles(({ chair }) =>
     bilingual(`写好以后，请${chair.zh}来定稿。`, `When it is ready, ask the ${chair.en} to finalise it.`),
   ),
-  warned: bilingual('请先看下面的提醒', 'Please read the warning below first'),
-  doubtful: bilingual('有一处像是写错了，请核对', 'Something looks mistyped; please check it'),
   incomplete: bilingual('还不能定稿：请改标出来的地方。', 'Please correct the highlighted problems before finalising.'),
 
   together: bilingual('一起办', 'Prepare them together'),
@@ -73,18 +61,16 @@ export const TEXTS = {
     '这几份公告一起打印、并排贴，每个位置拍一张照片就够了。',
     'Print these notices together and post them side by side. One photo of each location is enough.',
   ),
-  postOne: bilingual('贴出这份公告', 'Post this notice'),
-  editOne: bilingual('修改文字', 'Edit the text'),
+  edit: bilingual('修改文字', 'Edit the text'),
   freezeOne: bilingual('读过了，定稿', 'Finalise and print'),
   freezeAll: bilingual('都读过了，一起定稿', 'I have read them: finalise all'),
-  editAlone: bilingual('修改这一份，或者单独定稿', 'Edit or finalise this notice separately'),
+  freezeWithStep: bilingual('读过了，同时定稿、打印', 'I have read this: finalise and print it too'),
   photoOfAll: bilingual('请把这几份公告拍在同一张照片里。', 'Make sure that each photo shows all of these notices.'),
   openAlone: bilingual(
     '要看全文、写更正，或者有一份不见了，请打开那一份：',
     'Open a notice to read it, correct it or report it missing:',
   ),
 
-  freeze: bilingual('定稿', 'Finalise'),
   staleContact: bilingual(
     '公告里写着“筹备组”，这次却不是筹备组召集。如果是上一次留下的联系人，请先改公告再定稿；表决事项里的“业主找谁帮忙”也要改。',
     'The notice mentions the preparatory group, which is not convening this poll. If the contact is left over from the last poll, change it here and under “Contact for owners” on the questions page.',
@@ -101,8 +87,6 @@ export const TEXTS = {
     ),
     bilingual('定稿以后，请打印、张贴。', 'Once the notice is final, print and post it.'),
   ),
-  freezeRead: bilingual('请从头到尾读一遍：', 'Please read it from beginning to end:'),
-  freezeBack: bilingual('再改改', 'Keep editing'),
   frozenNow: bilingual(
     '已经定稿。现在打印、张贴、拍照。',
     'The notice is final. Now print it, post it and take the photos.',
@@ -126,10 +110,10 @@ export const TEXTS = {
   toPhone: bilingual('在手机上打开这一页的二维码', 'Code that opens this page on a phone'),
   batch: bilingual('一次上传多张照片', 'Upload several photos at once'),
   batchCheck: bilingual(
-    '请核对每张照片是哪个位置，上传以后不能改。张贴时间按上传的时间算。',
-    'Check the location of each photo, because you cannot change it later. The upload time counts as the posting time.',
+    '请核对照片和位置，不对的点“传错了，重传”。',
+    'Check each photo against its location, and use “Wrong photo” to correct it.',
   ),
-  skip: bilingual('不用这张', 'Leave this one out'),
+  replace: bilingual('传错了，重传', 'Wrong photo'),
   photo: bilingual('拍照', 'Photo'),
   photoOfNotice: bilingual('贴出的公告的照片', 'Photo of the posted notice'),
   album: bilingual('选照片', 'Choose a photo'),
@@ -141,8 +125,6 @@ export const TEXTS = {
   see: bilingual('看照片', 'See the photo'),
   seeNote: bilingual('看照片会写进操作记录。', 'Viewing a photo is logged.'),
   allHang: bilingual('每个位置都有照片了。', 'All locations have been photographed.'),
-  done: bilingual('已经拍照的位置', 'Locations with a photo'),
-  missing: bilingual('还没有照片的位置', 'Locations without a photo'),
   mustHang: bilingual(
     '会议公告贴满规定的天数，投票才能开始。',
     'Voting begins only after the meeting notice has been posted for the period required by law.',
@@ -178,7 +160,6 @@ export const PARTS: Readonly<Record<string, Bilingual>> = {
   objections: bilingual('异议', 'Objections'),
   annexes: bilingual('附件', 'Attachments'),
   signature: bilingual('落款', 'Signature'),
-  date: bilingual('日期', 'Date'),
 };
 
 export const roundHeading = (count: number): Bilingual =>
@@ -191,6 +172,10 @@ export const describePostingDeadline = (day: Bilingual): Bilingual =>
   bilingual(`最晚 ${day.zh}，要全部贴好、拍好照。`, `Post and photograph it at every location by ${day.en}.`);
 export const postedAt = (time: Bilingual): Bilingual =>
   bilingual(`${time.zh} 已全部贴出`, `Posted at all locations on ${time.en}`);
-export const sendPhotos = (count: number): Bilingual => bilingual(`上传 ${count} 张`, `Upload ${count}`);
+export const describePhotoMismatch = (photos: number, places: number): Bilingual =>
+  bilingual(
+    `没有上传：选了 ${photos} 张，还差 ${places} 个位置。请每个位置选一张，或者在那一行选照片。`,
+    `Nothing was uploaded, because you chose ${photos} for ${places} locations. Choose one photo for each, or use the rows below.`,
+  );
 export const photosCount = (done: number, all: number): Bilingual =>
   bilingual(`${all} 个位置，${done} 个已拍照`, `${done} of ${all} locations photographed`);

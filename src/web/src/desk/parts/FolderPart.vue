@@ -5,7 +5,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api, download, read } from '../client.ts';
-import { SCANS, uploadDocuments } from '../documents.ts';
+import { removeDocument, SCANS, takeFiles, uploadDocuments } from '../documents.ts';
 import { saveBytes } from '../file.ts';
 import { tell } from '../told.ts';
 
@@ -43,19 +43,13 @@ const fetchFile = (id: string): Promise<Blob> =>
 const saveDocument = ({ id, media }: Schema<'PollDocument'>): Promise<void> =>
   send(async () => saveBytes(await fetchFile(id), `${name}.${media.split('/')[1]}`));
 
-async function upload(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  await send(() => uploadDocuments(path, [...(input.files ?? [])]).finally(refresh));
-  input.value = '';
-}
+const upload = (event: Event): Promise<void> => send(() => uploadDocuments(path, takeFiles(event)).finally(refresh));
 
 const remove = ({ id: file, outdated }: Schema<'PollDocument'>): Promise<void> =>
   send(async () => {
     // Download the file first so that the deletion can be undone. It may be the only copy.
     const backup = new File([await fetchFile(file)], name);
-    await api.DELETE('/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}', {
-      params: { path: { ...path, file } },
-    });
+    await removeDocument(path, file);
 
     // Uploading an outdated file again would make it count as a current one.
     const undo = (): Promise<void> => uploadDocuments(path, [backup]).then(refresh);

@@ -16,9 +16,10 @@ import { proposeVotingFromToday, STEP_ICONS, STEP_NOTICES } from './steps.ts';
 import StepDialog from './StepDialog.vue';
 import { findStepWords, TEXTS } from './words.ts';
 
-const { progress } = defineProps<{
+const { progress, opensAtOnce } = defineProps<{
   progress: Progress;
   main: boolean;
+  opensAtOnce?: boolean;
   /** Overrides the step's name as the button label. */
   label?: Bilingual | undefined;
 }>();
@@ -60,7 +61,7 @@ async function open(): Promise<void> {
 }
 
 onMounted(() => {
-  if (next.value && router.currentRoute.value.query['confirm'] === next.value.action) void open();
+  if (next.value && (opensAtOnce || router.currentRoute.value.query['confirm'] === next.value.action)) void open();
 });
 
 function finish(): void {
@@ -92,6 +93,7 @@ function finish(): void {
       :words="words"
       :timeline="progress.timeline"
       :voting="votingFromToday ?? progress.timeline.proposed_voting"
+      :details="progress.poll"
       :is-paper-only="progress.poll.paper_only === true"
       :has-election="progress.poll.items.some(({ type }) => type === 'committee')"
       :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"

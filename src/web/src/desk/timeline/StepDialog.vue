@@ -5,7 +5,6 @@ import { computed, onBeforeUnmount, reactive, ref, watch } from 'vue';
 import type { Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
-import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
@@ -16,17 +15,17 @@ import { dayNamed } from '../calendar.ts';
 import { METHOD, explainMethod } from '../items/voting-method.ts';
 import { linkTo } from '../link.ts';
 import { toLocal } from '../local-time.ts';
-import { countPlaceholders } from '../notices/known.ts';
+import { approveRound } from '../notices/approval.ts';
 import type { Maker } from '../opening/locks.ts';
 import MakerChoice from '../opening/MakerChoice.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
-import NoticeText from '../parts/NoticeText.vue';
 import TimeField from '../parts/TimeField.vue';
 import { readResult } from '../result/result.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
 import { followStep } from './follow-ups.ts';
 import './timeline.css';
 import StepChecks from './StepChecks.vue';
+import StepNotices from './StepNotices.vue';
 import StepResult from './StepResult.vue';
 import { hasNotice, previewStep, STEP_ICONS, takeStep } from './steps.ts';
 import VotingDays from './VotingDays.vue';
@@ -43,6 +42,7 @@ const { community, poll, version, next, timeline, voting, isPaperOnly } = define
   timeline: Schema<'PollRoad'>;
   /** The dates that an announcement starts with. */
   voting: Schema<'ProposedVoting'> | undefined;
+  details: Schema<'Poll'>;
   isPaperOnly: boolean;
   hasElection?: boolean;
   hasOffers?: boolean;
@@ -161,10 +161,8 @@ onBeforeUnmount(() => clearTimeout(timer));
 
 const isAboutResult = next.action === 'publish_result' || next.action === 'make_final';
 const counted = useQuery(async () => (isAboutResult ? readResult(poll) : undefined));
-/** A result's notice repeats the summary at length, so it is folded away instead. */
-const isNoticeBeside = hasNotice(next.action) && !isAboutResult;
-
-const notice = computed(() => currentPreview.value?.notice);
+const isNoticeBeside = hasNotice(next.action);
+const approval = ref<string>();
 
 // Warnings to hide for each step. `petition_limit` is based on the planned dates, not the ones entered here, and
 // `unreached` is no longer useful once the office has responded to the filing.
@@ -196,6 +194,7 @@ const submit = (): Promise<void> =>
   send(async () => {
     await takeStep(input.value);
     await followStep({ community, poll }, next.action, maker.value);
+    approveRound(approval.value);
     emit('done');
   });
 </script>
@@ -266,28 +265,11 @@ const submit = (): Promise<void> =>
             <p v-if="maker === 'service'" class="hint">{{ t(TEXTS.locksFollow) }}</p>
             <MakerChoice v-model="maker" />
           </template>
-          <!-- The announcement's warning already says when its notice must be posted. -->
-          <template v-if="hasNotice(next.action) && next.action !== 'announce'">
-            <h3>{{ t(TEXTS.noticeLater) }}</h3>
-            <ol class="checklist">
-              <li v-if="notice?.some(({ text }) => countPlaceholders(text) > 0)">{{ t(TEXTS.noticeGaps) }}</li>
-              <li>{{ t(TEXTS.noticeFinal) }}</li>
-              <li>{{ t(TEXTS.noticeHang) }}</li>
-            </ol>
-          </template>
-          <FoldPart v-if="notice && !isNoticeBeside" :title="t(DESK_TEXTS.noticePreview)">
-            <NoticeText :kind="currentPreview?.kind ?? ''" :parts="notice" :relayed-by="currentPreview?.relayed_by" />
-          </FoldPart>
         </div>
         <section v-if="isNoticeBeside" class="step-preview">
           <h3>{{ t(DESK_TEXTS.noticePreview) }}</h3>
           <p v-if="hasOffers && next.action === 'announce'" class="panel warn">{{ t(TEXTS.offersDrawn) }}</p>
-          <NoticeText
-            v-if="notice"
-            :kind="currentPreview?.kind ?? ''"
-            :parts="notice"
-            :relayed-by="currentPreview?.relayed_by"
-          />
+          <StepNotices v-if="currentPreview" :preview="currentPreview" :poll="details" @approval="approval = $event" />
           <p v-else-if="!preview.waiting" class="empty">
             {{ t(previewError ? TEXTS.noticeRefused : TEXTS.noticeWhen) }}
           </p>

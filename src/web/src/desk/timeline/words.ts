@@ -232,11 +232,7 @@ export const TEXTS = {
       'The voting dates are fixed. The notice still has to be written and posted.',
     ),
   ),
-  noticeLater: bilingual('做完这一步，还要到“公告与异议”', 'After this step, under “Notices”'),
-  noticeFinal: bilingual('核对公告全文，定稿、打印。', 'Review, finalise and print the notice.'),
-  noticeHang: bilingual('在每个位置贴好，拍照上传。', 'Post it at each location and take a photo.'),
   noticeWhen: bilingual('各项都填好以后，这里显示公告。', 'The notice appears here once everything is filled in.'),
-  noticeGaps: bilingual('补上标着【请填写】的地方。', 'Fill in the marked blanks.'),
   allDates: bilingual('全部日程', 'All dates'),
   plannedDates: bilingual('预计的日子会随实际进度变动', 'estimated dates may change'),
   howDaysCount: bilingual(
