@@ -29,7 +29,9 @@ impl History {
 
         // Ids do not order the events of one millisecond, and an answer must follow its subject.
         let mut events = event::list(ctx.conn, id)?;
-        events.sort_by_key(|event| (event.at, event.subject.is_some()));
+        events.sort_by_key(|event| {
+            (event.at, event.subject.is_some() && event.kind != EventKind::Invited)
+        });
         Ok(Self { account, events })
     }
 

@@ -2,8 +2,9 @@
 //!
 //! Whoever creates a password reset link or an invitation can use it themselves. An account is
 //! therefore linked to whoever last reset its password since the poll was created and, if it joined
-//! after the meeting notice, to its inviter. Earlier invitations do not count, because owners can
-//! check the posted names. Two accounts are one person if the same person could be using both.
+//! or became a canvasser after the meeting notice, to its inviter. Earlier invitations do not count,
+//! because owners can check the posted names. Two accounts are one person if the same person could
+//! be using both.
 //!
 //! A link ends when a colleague confirms who chose the password. Two kinds of link are disclosed
 //! with the result and block only rulings: invitations, and resets that were followed by the
@@ -16,7 +17,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::event::{Event, EventKind};
-use yepiao_store::ids::{AccountId, CommunityId};
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 
 use crate::accounts::history::History;
 use crate::{Context, Refusal, Result};
@@ -34,6 +35,7 @@ enum User {
 #[derive(Clone, Copy)]
 pub(crate) struct Meeting<'m> {
     pub(crate) community: &'m CommunityId,
+    pub(crate) poll: &'m PollId,
     /// When the poll was created.
     pub(crate) created_at: Timestamp,
     /// When the meeting was announced, or `Timestamp::MAX` if it has not been.
@@ -51,7 +53,10 @@ impl Meeting<'_> {
     }
 
     fn is_late_invitation(self, event: &Event) -> bool {
-        event.kind == EventKind::Invited && event.at > self.notice_at && self.includes(event)
+        event.kind == EventKind::Invited
+            && event.at > self.notice_at
+            && self.includes(event)
+            && event.subject.as_deref().is_none_or(|poll| poll == self.poll.as_str())
     }
 
     /// A confirmation in a newer poll does not count, because it may have come from an account that

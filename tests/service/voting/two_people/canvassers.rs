@@ -118,6 +118,30 @@ fn an_approval_raises_the_task_and_the_result_says_who_was_confirmed_late(server
     assert_linked(&desk.open, &[NAME, "周平"], 2, "warning");
 }
 
+fn a_canvasser_whom_the_notice_does_not_name_is_linked_to_her_inviter(server: &Server) {
+    let (mut poll, tellers) = prepare_with_team(server, 3, matter("是否续聘物业"));
+    let named = server.accept_invitation_as(&create_link(&poll), "周平");
+    let link = poll.chair.invite(&poll.community, "canvasser");
+    let unnamed = server.accept_invitation_as(&link, NAME);
+    poll.wait(server, 1);
+    let desk = super::announce_and_open(server, poll, &tellers);
+    let poll = &desk.open.poll;
+
+    poll.office("DELETE", &named, "canvasser").ok(204);
+    for canvasser in [&named, &unnamed] {
+        poll.office("PUT", canvasser, "canvasser").ok(204);
+    }
+    let list_unconfirmed = || -> Vec<Value> {
+        let questions = super::list_questions(&desk.tellers[0], &poll.path).into_iter();
+        questions.map(|question| question["account"].clone()).collect()
+    };
+    assert_eq!(list_unconfirmed(), [json!(unnamed.id)]);
+
+    confirm(&poll.chair, &poll.path, "invitation", &unnamed).problem(409, "same_person");
+    confirm(&desk.tellers[0], &poll.path, "invitation", &unnamed).ok(200);
+    assert!(list_unconfirmed().is_empty());
+}
+
 fn handing_out_a_ballot_matters_only_if_the_inviter_could_take_it_back(server: &Server) {
     let mut desk = open_proposal(server);
     let canvasser = add_canvasser(&desk);
@@ -162,6 +186,10 @@ fn only_the_chair_invites_canvassers_to_her_own_uncounted_poll(server: &Server) 
     for role in ["teller", "property_company"] {
         invite(&poll.chair, &community, &id, role).problem(422, "field_invalid");
     }
+    let employee = json!({ "role": "canvasser", "property_staff": true, "poll": id });
+    let refused =
+        poll.chair.post(&format!("/api/v1/communities/{community}/invitations"), &employee);
+    assert!(refused.text.contains("conflict_of_interest"), "{}", refused.text);
 
     desk.closes();
     let link = create_link(&desk.open.poll);
@@ -196,6 +224,7 @@ stories!(
     canvassers_are_not_suggested_to_a_small_community_or_after_the_announcement,
     a_late_canvasser_who_only_visits_is_named_but_needs_no_confirmation,
     an_approval_raises_the_task_and_the_result_says_who_was_confirmed_late,
+    a_canvasser_whom_the_notice_does_not_name_is_linked_to_her_inviter,
     handing_out_a_ballot_matters_only_if_the_inviter_could_take_it_back,
     removing_a_second_role_does_not_hide_a_late_account,
     only_the_chair_invites_canvassers_to_her_own_uncounted_poll,

@@ -12,7 +12,13 @@ use crate::{Context, Result};
 impl Poll {
     pub(crate) fn meeting(&self) -> Meeting<'_> {
         let notice_at = self.announcement().map_or(Timestamp::MAX, |meeting| meeting.at);
-        Meeting { community: &self.row.community_id, created_at: self.row.created_at, notice_at }
+        let row = &self.row;
+        Meeting {
+            community: &row.community_id,
+            poll: &row.id,
+            created_at: row.created_at,
+            notice_at,
+        }
     }
 
     /// Loads the person behind an account that is acting now.

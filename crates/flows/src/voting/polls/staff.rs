@@ -121,6 +121,9 @@ pub(crate) fn add_appointment(
         return Ok(());
     }
 
+    if role == Role::Canvasser {
+        team::link_if_unnamed(ctx, poll, account)?;
+    }
     poll_staff::add(ctx.conn, &appointment)?;
     let details = [("account", account.as_str().into()), ("role", role.as_str().into())];
     let community = &poll.row.community_id;

@@ -15,8 +15,8 @@ mod questions;
 
 use std::collections::BTreeSet;
 
-pub(crate) use canvassers::appoint_invited;
 pub use canvassers::invite_canvasser;
+pub(crate) use canvassers::{appoint_invited, link_if_unnamed};
 pub(crate) use changes::{list_addenda, list_confirmed_late, list_incidents};
 pub(crate) use joining::admit_invited;
 pub use joining::renew_invitation;
