@@ -3,7 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::render::print::ballots::{Header, count_pages, html, html_with_lists};
+use yepiao_api::render::print::ballots::{
+    CoverDetails, Header, count_pages, html, html_with_lists,
+};
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::views::voters::VoterQuery;
 use yepiao_api::{
@@ -11,6 +13,7 @@ use yepiao_api::{
     StaffCall, add_routes,
 };
 use yepiao_flows::Permission;
+use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::doors::flats::FurtherFlats;
 use yepiao_flows::voting::{paper, polls};
 
@@ -86,7 +89,10 @@ async fn print_forms(
         let (package, forms) =
             paper::list_printable_papers(ctx, access, &poll, &body.read()?.into())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
-        let header = Header::new(&frame, &poll).with_boxes(paper::seals::list_names(ctx, &poll)?);
+        let cover = CoverDetails::new(&service, &communities::get(ctx, access)?, &poll);
+        let header = Header::new(&frame, &poll)
+            .with_cover(cover)
+            .with_boxes(paper::seals::list_names(ctx, &poll)?);
         let page = if lists {
             html_with_lists(&header, &package, &forms, &FurtherFlats::load(ctx, &path.poll)?)
         } else {

@@ -99,9 +99,12 @@ fn is_recorded_as_in_person(row: &RegisterRow) -> bool {
 }
 
 /// Whether the register may name the owner as the recipient. Only the signatures on a stairwell's
-/// list show who took its papers.
+/// list show who took its papers, and an owner who is away gets hers by post or through a proxy.
 fn has_reached_owner(row: &RegisterRow) -> bool {
-    is_recorded_as_in_person(row) && !row.is_recipient_uncertain && cite_list(row).is_none()
+    is_recorded_as_in_person(row)
+        && !row.is_recipient_uncertain
+        && cite_list(row).is_none()
+        && (has_received_slip(row) || !row.household.has_postal_ballot)
 }
 
 fn cite_list(row: &RegisterRow) -> Option<String> {

@@ -39,7 +39,7 @@ fn qr_target(page: &str, kind: Kind) -> QrLink {
     QrLink { link: format!("{page}{fragment}"), caption }
 }
 
-fn public_page_url(service: &Service, poll: &Poll) -> String {
+pub(super) fn public_page_url(service: &Service, poll: &Poll) -> String {
     format!("{}/p/{}", service.web_origin(), poll.row.id)
 }
 

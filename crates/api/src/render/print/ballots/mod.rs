@@ -26,6 +26,7 @@ use yepiao_election::weight::SquareMetres;
 use yepiao_flows::voting::paper::IssuedPaper;
 use yepiao_flows::voting::polls::{self, Contact, Poll};
 
+pub use self::postal::CoverDetails;
 use self::sheets::{Block, Height, QuestionLayout, paginate};
 pub use self::signatures::html_with_lists;
 use self::sizes::{FRAME_HEIGHT, FontSizes, LARGE_FONTS, SMALL_FONTS, measure_letterhead};
@@ -46,6 +47,7 @@ pub struct Header<'h> {
     boxes: Vec<String>,
     /// Where postal ballots are returned.
     contact: Option<Contact>,
+    cover: CoverDetails,
     /// The sentence that says where printed copies of the attachments are; empty if there are none.
     copies: String,
     meaning: PollMeaning,
@@ -63,12 +65,17 @@ impl<'h> Header<'h> {
             until: polls::format_voting_end(poll).unwrap_or_default(),
             boxes: poll.contact.as_ref().map_or_default(|contact| contact.boxes.clone()),
             contact: poll.contact.clone(),
+            cover: CoverDetails::default(),
             copies: annex_list::describe_copies(poll),
             meaning: poll.meaning.clone(),
             is_paper_only: poll.is_paper_only(),
             ballot: poll.ballot(),
             posts_choices: poll.posts_choices(),
         }
+    }
+
+    pub fn with_cover(self, cover: CoverDetails) -> Self {
+        Self { cover, ..self }
     }
 
     /// Names these boxes, if any, instead of only those in the contact details.
@@ -657,6 +664,7 @@ mod tests {
                 hours: None,
                 boxes: Vec::new(),
             }),
+            cover: CoverDetails::default(),
             copies: String::new(),
             meaning: PollMeaning::default(),
             is_paper_only: ballot == BallotKind::Signed,

@@ -4,10 +4,44 @@
 use maud::{Html, html};
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_flows::voting::paper::IssuedPaper;
+use yepiao_flows::voting::polls::Poll;
+use yepiao_store::accounts::community::Community;
 
 use super::{Header, label_units};
+use crate::render::print::QrLink;
+use crate::render::print::frame::strip_rehearsal_mark;
+use crate::render::print::notice_data::public_page_url;
+use crate::state::service::Service;
 
 const STYLE: &str = include_str!("../styles/postal.css");
+
+/// What an owner who cannot see the notice boards has to be told.
+#[derive(Default)]
+pub struct CoverDetails {
+    /// The community's postal address, because the contact's place is often only a room's name.
+    community: String,
+    page: Option<QrLink>,
+}
+
+impl CoverDetails {
+    pub fn new(service: &Service, community: &Community, poll: &Poll) -> Self {
+        let name = strip_rehearsal_mark(&community.name);
+        let address = &community.address;
+        let page = QrLink {
+            link: public_page_url(service, poll),
+            caption: "扫码看公告和表决的内容",
+        };
+
+        Self {
+            community: if address.contains(&name) {
+                address.clone()
+            } else {
+                format!("{address} {name}")
+            },
+            page: service.has_public_address().then_some(page),
+        }
+    }
+}
 
 /// The CSS that the cover sheets of these ballots need.
 pub(super) fn style(papers: &[IssuedPaper]) -> &'static str {
@@ -44,11 +78,16 @@ pub(super) fn render_cover(header: &Header<'_>, paper: &IssuedPaper) -> Html {
 
             h2 { "寄回到哪里" }
             @if let Some(contact) = &header.contact {
-                p.address { (contact.place) br; "收件人：" (contact.format_line()) }
+                p.address {
+                    "小区：" (header.cover.community) br;
+                    "收件处：" (contact.place) br;
+                    "收件人：" (contact.format_line())
+                }
                 p { "地址不够详细的，请先打这个电话问清。" }
             } @else {
                 p { "请问和您核对身份的工作人员。" }
             }
+            @if let Some(page) = &header.cover.page { (page.render()) p.link { (page.link) } }
         }
     }
 }
