@@ -75,6 +75,10 @@ struct RunningPoll {
     is_first: bool,
     /// Whether the poll elects committee members.
     is_election: bool,
+    /// Whether the poll proposes to recall the caller, who can then only view it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    is_own_recall: bool,
     /// The id of the petition that led to the poll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -151,6 +155,7 @@ impl From<tasks::RunningPoll> for RunningPoll {
             state: poll.phase,
             is_first: poll.is_first,
             is_election: poll.is_election,
+            is_own_recall: poll.is_own_recall,
             petition: poll.petition.map(String::from),
             stage: poll.stage,
             stages: poll.stage_count,

@@ -127,8 +127,10 @@ fn every_stairwell_list_names_both_flats_of_one_owner(server: &Server) {
     }
     assert_contains(&team.read_page("ticks/sheet"), &["□101", "□999"]);
 
+    assert_eq!(team.get("homes/summary")["shared_done"], json!([]));
     team.enter_ticks("2", "tick", 1..=1).ok(204);
     assert_eq!(team.list_homes("state=seen_at_box"), [1]);
+    assert_eq!(team.get("homes/summary")["shared_done"], json!([1]));
     assert_eq!(team.open.poll.find_home(1)["other_flats"][0]["room"], "999");
     let shared = team.get("homes/summary")["shared_flats"].take();
     let describe = |flat: &Value| json!([flat["number"], flat["address"]["room"], flat["is_main"]]);

@@ -76,6 +76,7 @@ fn stairwell_turnout_lists_canvassers_who_each_see_only_their_own_buildings(serv
         .post(&invitations, &json!({ "role": "canvasser", "buildings": ["2号楼"] }))
         .ok(201);
     let canvasser = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
+    open.poll.office("PUT", &canvasser, "canvasser").ok(204);
 
     let stairs =
         open.poll.chair.get(&format!("{}/turnout", open.poll.path)).ok(200)["stairs"].take();

@@ -136,6 +136,21 @@ fn property_staff_auditors_and_other_canvassers_do_not_learn_who_took_part(serve
     assert_has_conflict(poll, &employee);
 }
 
+fn a_canvasser_who_is_not_appointed_delivers_but_does_not_learn_who_took_part(server: &Server) {
+    let desk = Desk::new(server, 9, &[], 2);
+    let poll = &desk.open.poll;
+    let canvasser = poll.chair.add_staff(&poll.community, "canvasser");
+    assign_buildings(&desk.open, &canvasser, &json!(["1", "2"]));
+    poll.visit(&canvasser, 1, "nobody_home");
+
+    assert_votes_are_hidden(&desk, &[("the canvasser", &canvasser)]);
+    assert_eq!(poll.summarise_homes(&canvasser)["participation"], "not_appointed");
+    poll.tick(&canvasser, "1", &[4]).problem(403, "not_serving");
+
+    poll.office("PUT", &canvasser, "canvasser").ok(204);
+    assert_eq!(poll.list_numbers(&canvasser, "state=took_part"), [1, 2]);
+}
+
 fn a_candidate_does_not_learn_who_took_part(server: &Server) {
     let (open, _) = open_election(server);
     let desk = Desk::of(open);
@@ -175,7 +190,9 @@ fn a_member_facing_recall_does_not_learn_who_took_part(server: &Server) {
     let poll = &desk.open.poll;
     let member = server.sign_in(&member.login, PASSWORD);
     assert_votes_are_hidden(&desk, &[("the member", &member)]);
-    member.get(&format!("{}/homes", poll.path)).problem(403, "own_recall");
+    assert_has_conflict(poll, &member);
+    member.get(&format!("{}/roll/card?unit=1-1-101", community.path)).ok(200);
+    assert_eq!(read_list(&member, &poll.community)["polls"][0]["is_own_recall"], true);
 }
 
 fn the_team_sees_every_home_and_each_copy_bears_a_name(server: &Server) {
@@ -252,6 +269,7 @@ fn the_meeting_notice_tells_owners_what_staff_see(server: &Server) {
 
 stories!(
     property_staff_auditors_and_other_canvassers_do_not_learn_who_took_part,
+    a_canvasser_who_is_not_appointed_delivers_but_does_not_learn_who_took_part,
     a_candidate_does_not_learn_who_took_part,
     a_member_facing_recall_does_not_learn_who_took_part,
     the_team_sees_every_home_and_each_copy_bears_a_name,

@@ -1,6 +1,6 @@
 //! The list of homes (各户).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -141,6 +141,8 @@ enum ParticipationShown {
     NotAnnounced,
     /// The caller is a candidate, faces recall or works for the property company.
     Conflict,
+    /// The caller is a teller or canvasser who is not appointed for this poll.
+    NotAppointed,
 }
 
 /// A stairwell (单元).
@@ -172,6 +174,9 @@ struct HomesSummary {
     unreachable: usize,
     /// The flats of owners who have several.
     shared_flats: Vec<FlatView>,
+    /// The numbers of those owners who have taken part or were seen at a box.
+    #[schema(value_type = Vec<i64>)]
+    shared_done: BTreeSet<i64>,
 }
 
 /// The delivery of several homes' slips.
@@ -271,6 +276,7 @@ fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 
         let participation = match summary.insight {
             Insight::Nothing => ParticipationShown::Conflict,
+            Insight::Unappointed => ParticipationShown::NotAppointed,
             insight if insight.sees_participation(&poll) => ParticipationShown::Shown,
             _ => ParticipationShown::NotAnnounced,
         };
@@ -291,6 +297,7 @@ fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
             to_print: summary.to_print,
             unreachable: summary.unreachable,
             shared_flats: shared_flats.iter().map(FlatView::from).collect(),
+            shared_done: summary.done_with_several,
         };
         reply::json(200, &view)
     })

@@ -312,10 +312,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "{} 户要纸质选票或要人帮忙",
                     "Homes that asked for a paper ballot or help: {}",
                 ],
-                hint: [
-                    "业主在工作人员上门时提出的",
-                    "The owners made these requests during a home visit",
-                ],
+                hint: ["业主向工作人员提出的", "The owners asked a member of staff"],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("homes?mark=wished"),
             },

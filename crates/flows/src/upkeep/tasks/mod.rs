@@ -153,7 +153,7 @@ pub fn load(
         // A poll that reached no decision needs no filing, so it ends with its objection period.
         let has_ended = counted.poll.has_ended() && counted.poll.has_decided_nothing();
         if !has_ended || tasks.iter().any(|task| task.poll.as_ref() == Some(&counted.poll.row.id)) {
-            running_polls.push(running::describe_poll(ctx, counted, today)?);
+            running_polls.push(running::describe_poll(ctx, counted, today, is_recalled)?);
         }
     }
     running_polls

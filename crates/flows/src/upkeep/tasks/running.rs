@@ -46,6 +46,8 @@ pub struct RunningPoll {
     pub is_first: bool,
     /// Whether the poll elects committee members.
     pub is_election: bool,
+    /// Whether the poll proposes to recall the caller.
+    pub is_own_recall: bool,
     /// The id of the petition that requested the poll.
     pub petition: Option<NamedListId>,
     /// The number of stages that the poll has reached.
@@ -134,6 +136,7 @@ pub(super) fn describe_poll(
     ctx: &mut Context<'_>,
     counted: &PollBacklogs,
     today: Date,
+    is_own_recall: bool,
 ) -> Result<RunningPoll> {
     let poll = &counted.poll;
     let phase = counted.poll.phase();
@@ -228,6 +231,7 @@ pub(super) fn describe_poll(
         phase,
         is_first: poll.origin.convener == Convener::PreparatoryGroup,
         is_election: poll.election().is_some(),
+        is_own_recall,
         petition: poll.origin.petition_id.clone(),
         stage,
         stage_count,

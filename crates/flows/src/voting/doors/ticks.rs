@@ -116,6 +116,7 @@ pub fn enter(
         return Err(Refusal::OtherBuilding.into());
     }
     polls::check_no_conflict(ctx, poll, &access.caller().account)?;
+    Insight::of(ctx, access, poll)?.check_sees_details()?;
     let ticks = load_ticks(ctx, poll, &entry)?;
 
     let id = &poll.row.id;

@@ -107,7 +107,12 @@ pub(super) fn check_impartial(
     poll: &Poll,
 ) -> Result<()> {
     let account = &access.caller().account;
-    if access.permission() != Permission::See && !has_lapsed_for(ctx, poll, account)? {
+    // `Insight` hides participation from the list of homes and the turnout.
+    let only_views = matches!(
+        access.permission(),
+        Permission::See | Permission::SeeTurnout | Permission::SeeUnits
+    );
+    if !only_views && !has_lapsed_for(ctx, poll, account)? {
         check_not_recalled(ctx, poll, account)?;
     }
 

@@ -173,7 +173,7 @@ impl<'r> HomeReader<'r> {
         for household in households {
             let number = household.summary.number;
             let row = progress.remove(&number).or_inconsistent(id, "lacks a voter")?;
-            let ticked_at = row.ticked_at.filter(|_| self.insight != Insight::Nothing);
+            let ticked_at = row.ticked_at.filter(|_| self.insight.sees_ticks());
             let paper = match newest_papers.get(&number) {
                 None => Paper::None,
                 Some((_, Some(PaperStatus::Void))) if sees_participation => Paper::Void,
@@ -193,7 +193,7 @@ impl<'r> HomeReader<'r> {
                 is_notified: self.notices.posted_since(&household.summary.unit).is_some(),
                 is_paper_only: self.poll.is_paper_only(),
                 can_still_vote: self.poll.phase() <= Phase::Open,
-                can_tick: self.tick_stage == TickStage::Entering,
+                can_tick: self.tick_stage == TickStage::Entering && self.insight.sees_ticks(),
                 household,
             });
         }

@@ -1,5 +1,7 @@
 //! Counts the homes that a caller may see.
 
+use std::collections::BTreeSet;
+
 use yepiao_store::TextEnum;
 
 use crate::voting::casting::insight::Insight;
@@ -19,6 +21,8 @@ pub struct Summary {
     pub to_print: Vec<i64>,
     /// The number of homes that could not be reached, and are not in a public notice yet.
     pub unreachable: usize,
+    /// The numbers of the voters who own several flats, and need no further visit.
+    pub done_with_several: BTreeSet<i64>,
 }
 
 fn start_counts<T: TextEnum + Copy>() -> Vec<(T, usize)> {
@@ -41,6 +45,7 @@ impl HomeReader<'_> {
             stairs: Vec::new(),
             to_print: Vec::new(),
             unreachable: 0,
+            done_with_several: BTreeSet::new(),
         };
 
         let mut after = 0;
@@ -55,6 +60,9 @@ impl HomeReader<'_> {
                 count(&mut summary.by_mark, |mark| home.has_mark(mark));
                 if home.action() == Some(NextAction::PrintPaper) {
                     summary.to_print.push(home.household.summary.number);
+                }
+                if own_state.is_done() && !home.other_flats.is_empty() {
+                    summary.done_with_several.insert(home.household.summary.number);
                 }
                 if self.notices.needs_notice(&home.household) {
                     summary.unreachable = summary.unreachable.saturating_add(1);
