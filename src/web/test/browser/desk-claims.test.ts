@@ -568,7 +568,6 @@ test('a registration starts the roll, and the chair completes it without names',
   await page.getByLabel('选择名册文件').setInputFiles({ name: '房屋.csv', mimeType: 'text/csv', buffer });
   await page.getByRole('button', { name: /^业主暂时不详/ }).click();
   await press('采用这份名册');
-  await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
   await page.getByText('名册和总数对上了').waitFor();
 
   const { items } = await chair.ok<{ items: Schema<'RollUnit'>[] }>(

@@ -1,5 +1,6 @@
 /** Imports typical roll files, and checks that assumptions are reported and each question is asked only once. */
 import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
 import { inspect, openTab, sitDown, type Clerk } from './desk.ts';
 import { expect, test as base } from './fixtures.ts';
 import { idNumber, Stage } from './stage.ts';
@@ -12,6 +13,13 @@ async function upload(
   await openTab(page, '导入名册');
   await page.getByLabel('选择名册文件').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
   await page.locator('.import-folds').waitFor();
+}
+
+const findTakeCard = (page: Page): Locator => page.locator('[aria-labelledby=take]');
+
+async function useRoll(page: Page): Promise<void> {
+  await page.getByRole('button', { name: '采用这份名册' }).click();
+  await page.getByText(/业主名册第 \d 版/).waitFor();
 }
 
 const answerAll = ({ page }: Clerk, answer: RegExp | string): Promise<void> =>
@@ -76,25 +84,17 @@ test('asks nothing about a file without ID numbers, and keeps the roll’s', asy
   const withOneId = Buffer.from(
     `楼栋,房号,建筑面积,业主姓名,证件号码\n1,101,90,丁建国,${idNumber(1)}\n1,102,80,王桂兰,\n`,
   );
-  const dialog = page.getByRole('dialog');
-  const useRoll = async (): Promise<string> => {
-    await page.getByRole('button', { name: '采用这份名册' }).click();
-    const text = await dialog.innerText();
-    await dialog.getByRole('button', { name: '采用这份名册' }).click();
-    await page.getByText(/^业主名册第 \d 版/).waitFor();
-    return text;
-  };
-
   for (const name of ['第一次.csv', '第二次.csv']) {
     await upload(clerk, name, withoutIds);
     await page.getByText('文件里没有证件号码，不影响投票。').waitFor();
     await inspect(page, 'import-without-ids');
-    expect(await useRoll()).not.toContain('证件号码');
+    expect(await findTakeCard(page).innerText()).not.toContain('证件号码');
+    await useRoll(page);
   }
 
   await upload(clerk, '补了一个.csv', withOneId);
   await page.getByRole('button', { name: /先不写号码/ }).click();
-  await useRoll();
+  await useRoll(page);
 
   await upload(clerk, '旧的.csv', withoutIds);
   await page.getByText('和现在的名册一样，没有要改的。').waitFor();
@@ -104,22 +104,17 @@ test('keeps a death that the file omits, unless the user prefers the file', asyn
   const { page } = clerk;
   const writeFile = (name: string): Buffer<ArrayBuffer> =>
     Buffer.from(`楼栋,房号,建筑面积,业主姓名\n1,101,90,${name}\n1,102,80,王桂兰\n`);
-  const useRoll = async (warning = '名册还能更正'): Promise<void> => {
-    await page.getByRole('button', { name: '采用这份名册' }).click();
-    await page.getByRole('dialog').getByText(warning).waitFor();
-    await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
-    await page.getByText(/^业主名册第 \d 版/).waitFor();
-  };
 
   await upload(clerk, '新的.csv', writeFile('丁建国（已故）'));
   await page.getByRole('button', { name: /还没过户，先这样收/ }).click();
-  await useRoll();
+  await useRoll(page);
 
   await upload(clerk, '旧的.csv', writeFile('丁建国'));
   await page.getByText('名册上记着业主已故，文件里没有写').waitFor();
   await page.getByRole('checkbox', { name: /改用文件里的/ }).check();
   await inspect(page, 'import-kept');
-  await useRoll('名册上的更正不再算数');
+  await findTakeCard(page).getByText('名册上的更正不再算数').waitFor();
+  await useRoll(page);
 
   await upload(clerk, '又一次.csv', writeFile('丁建国'));
   await page.getByText('和现在的名册一样，没有要改的。').waitFor();
@@ -165,10 +160,8 @@ test('does not call a file checked if it has flats below its table', async ({ cl
   const { page } = clerk;
   await upload(clerk, 'appearance/typed-below.docx');
 
-  await page.getByRole('button', { name: '采用这份名册' }).click();
-  await page.getByRole('dialog').getByText('没有收进名册').waitFor();
+  await findTakeCard(page).getByText('没有收进名册').waitFor();
   expect(await page.getByText('都核对好了').count()).toBe(0);
-  await page.keyboard.press('Escape');
 });
 
 /** 40 flats, with two sales, four couples, a shop, an owner who moved out and missing cells. */

@@ -35,6 +35,7 @@ test('the chair creates a poll, and edits its questions and rules', async ({ bro
     await page.getByRole('button', { name: '就用这份，新建' }).click();
     await page.locator('.field.wrong').getByText('手机号是 11 位').waitFor();
 
+    await expect(page.getByLabel('应选几位委员')).toHaveValue('5');
     await page.getByLabel('电话').fill('１２３４５');
     await page.getByRole('button', { name: '就用这份，新建' }).click();
     await page.getByText('已经新建').waitFor();
@@ -134,7 +135,7 @@ test('the chair creates a poll, and edits its questions and rules', async ({ bro
     expect(now.items[1]?.text).toMatch(/^管理规约（草案）\n\n第一章[^【]*第十七条/);
 
     // The chair cannot continue until the new question has a text.
-    const next = page.getByRole('link', { name: '没有问题，去看下一步' });
+    const next = page.getByRole('link', { name: /下一步/ });
     await page.getByText('还没有附上全文').waitFor();
     const finish = page.getByRole('link', { name: '去把事项填完整' });
     await finish.waitFor();

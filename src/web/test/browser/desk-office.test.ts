@@ -40,6 +40,7 @@ test('an operator creates a community, sees what is missing, becomes its chair a
   expect(await page.getByLabel('地址').inputValue()).toBe('长春市南湖大路 8 号');
   expect(await page.getByLabel('按哪里的规定？').inputValue()).toBe('jilin-changchun');
   await page.getByLabel('筹备组哪天成立的？').fill('2026-03-02');
+  await expect(page.getByLabel('我就是组长')).not.toBeChecked();
   await page.getByRole('button', { name: '新建', exact: true }).click();
   await page.getByText('小区建好了。下一步：邀请组长。').waitFor();
   await page.getByRole('heading', { name: '人员与分工' }).waitFor();

@@ -68,7 +68,7 @@ test('the console leads to the menu for a new link, a backup, a password and a r
   await page.getByLabel('按哪里的规定？').selectOption('national');
   await page.getByLabel('筹备组哪天成立的？').fill('2026-03-02');
   await pressButton(page, '新建');
-  await page.getByText('小区建好了').waitFor();
+  await page.getByText('您现在是这个小区的组长').waitFor();
 
   menu.type('1\n');
   const consoleUrl = await menu.waitForLine(LINK);

@@ -49,6 +49,26 @@ test('a team of three makes its keys, and two of them decrypt the tally', async 
     await page.getByRole('button', { name: '由这三人保管钥匙' }).click();
     await page.getByText('也能解开单张选票').waitFor();
     await inspect(page, 'team-form');
+
+    await page.getByRole('button', { name: '另请人保管钥匙' }).click();
+    await page.getByRole('radio', { name: '街道/居委会' }).first().check();
+    const names = {
+      '第 1 位同事的姓名': '刘敏',
+      '第 2 位同事的姓名': '陈志远',
+      '保管人 1': '孙律师',
+      '保管人 2': '孙律师',
+    };
+    for (const [label, name] of Object.entries(names)) await page.getByLabel(label, { exact: true }).fill(name);
+    await page.getByRole('button', { name: '就定这三个人' }).click();
+    await page.getByRole('alert').first().waitFor();
+    await inspect(page, 'team-trustees');
+
+    // The first attempt created the invitations, which the refusal of the trustees must not lose.
+    await page.getByLabel('保管人 2', { exact: true }).fill('赵书记');
+    await page.getByRole('button', { name: '就定这三个人' }).click();
+    expect(await readInvitation(page, '刘敏')).toContain('/invite');
+    const { trustees } = await large.chair.ok<Schema<'TrusteeTable'>>('GET', `${large.path}/trustees`);
+    expect(trustees.map(({ name }) => name)).toEqual(['孙律师', '赵书记']);
     await page.close();
   });
 

@@ -33,8 +33,7 @@ test('a poll is held with a roll that has no ID numbers', async ({ browser, prog
       .setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer: Buffer.from(ROLL) });
     await page.getByRole('button', { name: /^业主暂时不详/ }).click();
     await press('采用这份名册');
-    await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
-    await page.getByRole('link', { name: '下一步：核对同名业主' }).waitFor();
+    await page.waitForURL(/roll\/namesakes$/);
 
     await page.goto(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}`);
     await page.getByText('名册上有同名的业主还没有核对').waitFor();
@@ -113,8 +112,6 @@ test('one button merges the namesakes who share a phone number, except an agent�
   const { page, complaints } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/roll/import`);
   await page.getByLabel('选择名册文件').setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer });
   await page.getByRole('button', { name: '采用这份名册' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
-  await page.getByRole('link', { name: '下一步：核对同名业主' }).click();
 
   await page.getByRole('button', { name: '姓名、电话都相同的 2 组，每组算一个人' }).click();
   await expect(page.getByText('已核对：是同一个人')).toHaveCount(2);

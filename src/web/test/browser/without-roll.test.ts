@@ -130,15 +130,14 @@ test('a community without a spreadsheet reaches a verified result', async ({ bro
       .setInputFiles({ name: '房屋.csv', mimeType: 'text/csv', buffer: Buffer.from(MISSING_FLATS) });
     await page.getByRole('button', { name: /^业主暂时不详/ }).click();
     await press('采用这份名册');
-    await page.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
     await page.getByText('名册和总数对上了').waitFor();
   });
 
   await test.step('she publishes it with the source of the totals', async () => {
-    await page.getByRole('link', { name: '回到表决：公布名册' }).click();
+    await page.getByRole('link', { name: '下一步：公布业主名册' }).click();
     await publishing.click();
     const dialog = page.getByRole('dialog');
-    await expect(dialog.locator('.paper')).toContainText('2009 年房产测绘报告');
+    await expect(dialog.locator('.paper').first()).toContainText('2009 年房产测绘报告');
     await expect(dialog).toContainText('核对身份证的照片');
     await inspect(page, 'no-roll-publish');
     await dialog.getByRole('button', { name: '公布业主名册' }).click();

@@ -4,17 +4,21 @@
  * reviews and applies the changes.
  */
 import { FileSpreadsheet } from 'lucide';
-import { computed, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, shallowRef, useTemplateRef } from 'vue';
+import { useRouter } from 'vue-router';
 import { area, count } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
-import { useQuery, type Schema } from '../../base/query.ts';
+import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import { loadQuestions } from '../roll/namesakes/questions.ts';
-import { quiet } from '../told.ts';
+import NextTaskLink from '../today/NextTaskLink.vue';
+import { listSetupTasks } from '../today/tasks.ts';
+import { quiet, tell } from '../told.ts';
+import { labelled } from '../words.ts';
 import { isInGroup, loadWork, usePlace } from '../work.ts';
 import TotalsNote from '../roll/totals/TotalsNote.vue';
 import ColumnsPart from './ColumnsPart.vue';
@@ -49,29 +53,23 @@ const { current } = queue;
 const decisions = useTemplateRef<{ show: () => Promise<void> }>('decisions');
 const fileName = fileNames.get(id);
 
+const router = useRouter();
 const appliedVersion = shallowRef<Schema<'RollVersion'>>();
-/**
- * The number of voter pairs with overlapping ownership. It is copied because applying the import removes the preview.
- */
-const overlaps = shallowRef(0);
-watch(
-  () => query.value?.upload.preview?.overlaps,
-  (pairs) => (overlaps.value = pairs ?? overlaps.value),
-  { immediate: true },
-);
 
-const namesakes = useQuery(async () => (appliedVersion.value ? loadQuestions(community) : undefined));
-const hasNamesakes = computed(() => namesakes.value?.items.some((question) => !question.is_answered) ?? false);
-
-function onApplied(version: Schema<'RollVersion'>): void {
-  appliedVersion.value = version;
-  void namesakes.again();
+/** Opens the next step, if the roll raises questions or the community is still being set up. */
+async function onApplied(version: Schema<'RollVersion'>): Promise<void> {
   // The last answer can no longer be undone.
   quiet();
-  void loadWork();
+  const [namesakes] = await Promise.all([loadQuestions(community).catch(() => undefined), loadWork()]);
+
+  const setupStep = version.number === 1 ? listSetupTasks(context.community.value)[0]?.to : undefined;
+  const hasNamesakes = namesakes?.items.some((question) => !question.is_answered);
+  const next = hasNamesakes ? linkTo('roll/namesakes', community) : setupStep;
+  if (next) {
+    await router.replace(next);
+    tell(labelled(TEXTS.rollInUse, describeVersion(version)));
+  } else appliedVersion.value = version;
 }
-/** The draft poll that the roll can be published for next. */
-const draftPoll = computed(() => context.community.value?.polls.find((poll) => poll.state === 'draft')?.poll);
 
 const KINDS = [
   ['residential', TEXTS.flats],
@@ -140,7 +138,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
           <ShareMeter :part="causes.taken + upload.preview.left_out" :whole="rowCount" />
         </div>
       </section>
-      <WarningsPart :warnings="warnings" />
+      <WarningsPart v-if="!mayDecide || causes.waiting > 0" :warnings="warnings" />
       <div v-if="showsQuestions" class="grid import-ask">
         <QueuePart :queue="queue" @revise="decisions?.show()"><QuestionsPart :draft="draft" /></QueuePart>
         <QuestionCard v-if="current" :path="draft.path" :queue="queue" :asked="current" />
@@ -179,33 +177,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       </h2>
       <p v-if="appliedVersion">{{ t(describeVersion(appliedVersion)) }}</p>
       <TotalsNote v-if="upload.state === 'taken'" :community="community" />
-      <h3>{{ t(TEXTS.nextSteps) }}</h3>
-      <ul class="lines">
-        <li v-if="hasNamesakes">
-          <RouterLink class="button main" :to="linkTo('roll/namesakes', community)">
-            {{ t(TEXTS.toNamesakes) }}
-          </RouterLink>
-        </li>
-        <li v-else-if="appliedVersion && overlaps > 0">
-          <RouterLink class="button main" :to="linkTo('roll/overlaps', community)">
-            {{ t(TEXTS.toOverlaps) }}
-          </RouterLink>
-        </li>
-        <li v-if="upload.state === 'taken' && draftPoll">
-          <RouterLink
-            class="button"
-            :class="{ main: overlaps === 0 && !hasNamesakes }"
-            :to="linkTo('', community, draftPoll)"
-          >
-            {{ t(TEXTS.backToPoll) }}
-          </RouterLink>
-        </li>
-        <li v-if="upload.state === 'taken'">
-          <RouterLink :to="linkTo('roll', community)">{{ t(TEXTS.seeRoll) }}</RouterLink>
-        </li>
-        <li><RouterLink to="/">{{ t(TEXTS.toToday) }}</RouterLink></li>
-        <li><RouterLink :to="linkTo('roll/import', community)">{{ t(TEXTS.uploadAnother) }}</RouterLink></li>
-      </ul>
+      <NextTaskLink />
     </section>
   </AskedPart>
 </template>

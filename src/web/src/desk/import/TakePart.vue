@@ -16,7 +16,7 @@ import { describeDecidedRows } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
 import KeptPart from './KeptPart.vue';
 import { FLAT_STAYS } from './options.ts';
-import TakeDialog from './TakeDialog.vue';
+import WarningsPart from './WarningsPart.vue';
 import { TEXTS } from './words.ts';
 
 type Kind = 'removed' | 'changed' | 'added';
@@ -64,6 +64,7 @@ const overwritten = computed(() =>
 );
 
 const missingFlatsChoice = ref<'keep' | 'drop' | ''>('');
+const removesFlats = computed(() => missingFlatsChoice.value === 'drop' && Boolean(changes.value?.removed));
 const effects = computed(() =>
   missingFlatsChoice.value === 'keep' && changes.value?.removed
     ? changes.value.effects_keeping_others
@@ -89,17 +90,15 @@ const published = computed(
 );
 
 const { sending, problem, wrong, send } = useForm();
-const isConfirming = ref(false);
 /** Whether the user tried to continue without choosing what happens to the missing flats. */
 const unanswered = ref(false);
-function askToConfirm(): void {
-  unanswered.value = (changes.value?.removed ?? 0) > 0 && missingFlatsChoice.value === '';
-  isConfirming.value = !unanswered.value;
-}
 
 const applyImport = (): Promise<void> =>
   send(async () => {
     const { base, removed = 0 } = changes.value ?? {};
+    unanswered.value = removed > 0 && missingFlatsChoice.value === '';
+    if (unanswered.value) return;
+
     const body = {
       ...(base !== undefined && { over: base }),
       keep_others: missingFlatsChoice.value === 'keep',
@@ -115,11 +114,9 @@ const applyImport = (): Promise<void> =>
       );
       done(result.version);
     } catch (reason) {
-      // The roll may have changed since the user confirmed, so reload the figures.
+      // The roll may have changed since the user read it, so reload the figures.
       await changes.again();
       throw reason;
-    } finally {
-      isConfirming.value = false;
     }
   });
 
@@ -128,11 +125,14 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
     `现在的名册有 ${count(diff.units_before)} 套，其中 ${count(diff.removed)} 套这份文件里没有。`,
     `The roll has ${count(diff.units_before)} flats; ${count(diff.removed)} of them are not in this file.`,
   );
+const labelRemoval = (flats: number): Bilingual =>
+  bilingual(`去掉 ${count(flats)} 套，采用`, `Remove ${count(flats)} and use this roll`);
 </script>
 
 <template>
   <section class="card" aria-labelledby="take">
     <h2 id="take">{{ warnings.length > 0 ? t(TEXTS.readyWithWarnings) : `✓ ${t(TEXTS.ready)}` }}</h2>
+    <WarningsPart :warnings="warnings" />
     <div v-if="exclusions.value?.length" class="panel warn">
       <p><strong>{{ t(TEXTS.missing) }}</strong></p>
       <ul>
@@ -144,6 +144,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
     </div>
     <AskedPart v-slot="{ value: diff }" :asked="changes">
       <KeptPart v-if="diff.warnings" v-model="chosenWarnings" :community="path.community" :kept="diff.warnings" />
+      <p v-if="overwritten.length > 0" class="panel warn">{{ t(TEXTS.overwrites) }}</p>
       <p v-if="!diff.base">{{ t(TEXTS.firstRoll) }}</p>
       <p v-else-if="diff.items.length === 0 && diff.warnings">{{ t(TEXTS.sameOtherwise) }}</p>
       <p v-else-if="diff.items.length === 0">{{ t(effects?.changed_phones ? TEXTS.sameFlats : TEXTS.noChanges) }}</p>
@@ -190,25 +191,24 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
         </div>
       </template>
       <EffectsNote v-if="effects" :effects="effects" />
+      <p v-if="published && (diff.items.length > 0 || overwritten.length > 0)" class="panel warn">
+        {{ t(TEXTS.published) }}
+      </p>
+      <p class="soft">{{ t(TEXTS.useRollNote) }}</p>
       <p v-if="problem" class="panel bad" role="alert" tabindex="-1">
         {{ '✗' }}
         {{ problem.message }}
         {{ wrong['most_removed'] }}
       </p>
-      <button type="button" class="button main" :disabled="sending" @click="askToConfirm">
-        {{ t(TEXTS.useRoll) }}
+      <button
+        type="button"
+        class="button"
+        :class="removesFlats ? 'danger' : 'main'"
+        :disabled="sending"
+        @click="applyImport"
+      >
+        {{ t(removesFlats ? labelRemoval(diff.removed) : TEXTS.useRoll) }}
       </button>
-      <TakeDialog
-        v-if="isConfirming"
-        :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"
-        :overwritten="overwritten"
-        :published="published && (diff.items.length > 0 || overwritten.length > 0)"
-        :effects="effects"
-        :warnings="warnings"
-        :sending="sending"
-        @close="isConfirming = false"
-        @take="applyImport"
-      />
     </AskedPart>
   </section>
 </template>

@@ -183,7 +183,7 @@ export const TEXTS = {
   decided: bilingual('已经决定的', 'Decisions'),
   showRows: bilingual('看每一行', 'Row by row'),
   // Applying the import.
-  readyWithWarnings: bilingual('采用以前，请先核对上面的提醒', 'Check the warnings above before you use this roll'),
+  readyWithWarnings: bilingual('采用以前，请先核对这些提醒', 'Check these warnings before you use this roll'),
   ready: bilingual('都核对好了', 'Everything is checked'),
   missing: bilingual(
     '下面这些行您决定不收。文件里没有别的行，这套房就不在名册里，也没有票。不该去掉的，请在“已经决定的”里撤销。',
@@ -212,8 +212,8 @@ export const TEXTS = {
     'You can still correct the roll later. For privacy, the uploaded copy will be deleted. Your own file is not affected.',
   ),
   overwrites: bilingual(
-    '下面这几户会改回文件里的内容，名册上的更正不再算数。业主改回去的，现在的业主和他的手机号会从这一户去掉。',
-    'These flats will go back to what the file says, and lose their corrections. Where the owner changes back, the current owner and their phone number are removed.',
+    '勾选的这几户会改回文件里的内容，名册上的更正不再算数。业主改回去的，现在的业主和他的手机号会从这一户去掉。',
+    'The ticked flats will go back to what the file says, and lose their corrections. Where the owner changes back, the current owner and their phone number are removed.',
   ),
   published: bilingual(
     '名册正在公示。采用以后名册变了，要重新公示满规定的天数。',
@@ -226,13 +226,6 @@ export const TEXTS = {
   // After the import.
   rollInUse: bilingual('这份名册已经采用', 'This roll is in use'),
   discarded: bilingual('这份文件已经丢弃', 'This file was discarded'),
-  nextSteps: bilingual('接下来', 'Next steps'),
-  seeRoll: bilingual('看名册', 'See the roll'),
-  toNamesakes: bilingual('下一步：核对同名业主', 'Next: check owners with the same name'),
-  toOverlaps: bilingual('下一步：核对产权人部分相同的业主', 'Next: check overlapping ownership'),
-  backToPoll: bilingual('回到表决：公布名册', 'Back to the poll: publish the roll'),
-  toToday: bilingual('看今天还要做什么', 'See today’s tasks'),
-  uploadAnother: bilingual('再传一份', 'Upload another file'),
 } satisfies Record<string, Bilingual>;
 
 /** The reasons for leaving rows out. A sale is not one of them, because the flat still has an owner. */

@@ -20,6 +20,7 @@ import { linkTo } from '../link.ts';
 import { findPollGaps, hasGap, namesPreparatoryGroup } from '../next-vote/leftovers.ts';
 import { describeUnfilledGaps, TEXTS as NEXT } from '../next-vote/words.ts';
 import PageActions from '../parts/PageActions.vue';
+import NextTaskLink from '../today/NextTaskLink.vue';
 import { tell } from '../told.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import { COLON } from '../words.ts';
@@ -219,9 +220,7 @@ async function onContactSaved(): Promise<void> {
       <RouterLink v-if="isIncomplete(own.value)" class="button main" :to="linkTo('items/edit', community, poll)">
         {{ t(TEXTS.finish) }}
       </RouterLink>
-      <RouterLink v-else-if="own.value.contact" class="button main" :to="linkTo('', community, poll)">
-        {{ t(TEXTS.next) }}
-      </RouterLink>
+      <NextTaskLink v-else-if="own.value.contact" :poll="poll" />
     </PageActions>
     <ContactDialog
       v-if="isContactDialogOpen"

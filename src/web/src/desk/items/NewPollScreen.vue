@@ -35,17 +35,22 @@ import { expectsSignedBallots, limitToReachableMethod } from './place-method.ts'
 import PollForm from './PollForm.vue';
 import { bodyOf, emptyPoll, firstAssembly, newChoice, newQuestion, type PollText } from './questions.ts';
 import { readCommitteeLimits, type CommitteeLimits } from './rules.ts';
+import SeatFields from './SeatFields.vue';
+import { COMMITTEE } from './subjects.ts';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
 const router = useRouter();
 const communityName = computed(() => context.community.value?.name ?? '');
+const firstElection = ref(newQuestion(COMMITTEE, []));
 const firstAssemblyPoll = computed((): PollText => {
   const poll = firstAssembly(communityName.value);
   return {
     ...poll,
-    questions: poll.questions.map((question) => ({ ...question, text: MODELS[question.subject] ?? '' })),
+    questions: poll.questions.map((question) =>
+      question.subject === COMMITTEE ? firstElection.value : { ...question, text: MODELS[question.subject] ?? '' },
+    ),
   };
 });
 
@@ -258,6 +263,9 @@ const create = (text: PollText): Promise<void> =>
           <li v-for="question in firstAssemblyPoll.questions" :key="question.key" lang="zh-CN">{{ question.title }}</li>
         </ol>
         <p class="soft">{{ t(TEXTS.firstNote) }}</p>
+        <div class="numbers">
+          <SeatFields v-model="firstElection" :limits="limits" :wrong="(field) => wrong[`items/0/${field}`]" />
+        </div>
         <HelperFields v-model="draft.fields.helper" :wrong="wrong" />
         <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.firstGo) }}</button>
       </form>

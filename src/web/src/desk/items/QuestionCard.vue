@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Edits one question, including the number of seats if it is an election. */
-import { computed, useId, watch } from 'vue';
+import { computed, useId } from 'vue';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -15,7 +15,8 @@ import { MODELS } from './models.ts';
 import { amountHint, OFFER_TEXTS } from './offer-words.ts';
 import OffersForm from './OffersForm.vue';
 import type { Question } from './questions.ts';
-import { suggestAlternates, type CommitteeLimits } from './rules.ts';
+import type { CommitteeLimits } from './rules.ts';
+import SeatFields from './SeatFields.vue';
 import SubjectField from './SubjectField.vue';
 import {
   COMMITTEE,
@@ -27,9 +28,9 @@ import {
   RECALL_NAME,
   SUBJECTS,
 } from './subjects.ts';
-import { describeSuggestedAlternates, TEXTS } from './words.ts';
+import { TEXTS } from './words.ts';
 
-const { number, wrong, limits } = defineProps<{
+const { number, wrong } = defineProps<{
   /** The question's position on the ballot, starting at 1. */
   number: number;
   /** Returns the validation error for a field. */
@@ -68,24 +69,6 @@ const lines = computed(() => {
     .split('\n')
     .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / LINE_LENGTH)), 0);
   return Math.min(20, Math.max(3, wrappedLineCount));
-});
-
-const upTo = (max: number): number[] => Array.from({ length: max + 1 }, (_, index) => index);
-/** Adds the current value to the choices, even if the rules do not allow it. */
-const includeCurrent = (all: readonly number[], current: number): readonly number[] =>
-  all.includes(current) ? all : [...all, current].sort((one, other) => one - other);
-const seatChoices = computed(() => {
-  const all = question.value.scope === 'whole' ? limits.seats : upTo(Math.max(...limits.seats)).slice(1);
-  return includeCurrent(all, question.value.seats);
-});
-const alternateChoices = computed(() =>
-  includeCurrent(upTo(limits.maxAlternates(question.value.seats)), question.value.alternates),
-);
-
-const suggestedAlternates = computed(() => suggestAlternates(limits, question.value));
-// The number of alternates follows the seats until the user chooses another one.
-watch(suggestedAlternates, (suggested, previous) => {
-  if (suggested !== undefined && question.value.alternates === previous) question.value.alternates = suggested;
 });
 </script>
 
@@ -127,32 +110,7 @@ watch(suggestedAlternates, (suggested, previous) => {
           <option value="vacancies">{{ t(TEXTS.vacancies) }}</option>
         </select>
       </div>
-      <div class="field" :class="{ wrong: wrong('seats') }">
-        <label :for="`${id}-seats`">{{ t(TEXTS.seats) }}</label>
-        <select
-          :id="`${id}-seats`"
-          v-model="question.seats"
-          :aria-invalid="wrong('seats') ? true : undefined"
-          :aria-describedby="`${id}-seats-hint`"
-        >
-          <option v-for="count in seatChoices" :key="count" :value="count">{{ count }}</option>
-        </select>
-        <p :id="`${id}-seats-hint`" :class="wrong('seats') ? 'complaint' : 'hint'">
-          {{ wrong('seats') ?? t(TEXTS.seatsHint) }}
-        </p>
-      </div>
-      <div class="field" :class="{ wrong: wrong('alternates') }">
-        <label :for="`${id}-alternates`">{{ t(TEXTS.alternates) }}</label>
-        <select
-          :id="`${id}-alternates`"
-          v-model="question.alternates"
-          :aria-invalid="wrong('alternates') ? true : undefined"
-        >
-          <option v-for="count in alternateChoices" :key="count" :value="count">{{ count }}</option>
-        </select>
-        <p v-if="wrong('alternates')" class="complaint">{{ wrong('alternates') }}</p>
-        <p v-else-if="suggestedAlternates" class="hint">{{ t(describeSuggestedAlternates(suggestedAlternates)) }}</p>
-      </div>
+      <SeatFields v-model="question" :limits="limits" :wrong="wrong" />
     </div>
     <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />
     <AmountField

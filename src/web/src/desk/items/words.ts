@@ -74,7 +74,6 @@ export const TEXTS = {
   rulesAll: bilingual('看全部规则，或者改一条', 'See all rules, or change one'),
   rulesSee: bilingual('看全部规则', 'See all rules'),
   finish: bilingual('去把事项填完整', 'Complete the questions'),
-  next: bilingual('没有问题，去看下一步', 'Continue to the next step'),
 
   editHeading: bilingual('修改表决事项', 'Change the questions'),
   saved: bilingual('已经保存', 'Saved'),

@@ -6,10 +6,13 @@ import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
+import { service } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
+import { becomeChair } from '../people/staff.ts';
+import { TEXTS as PEOPLE } from '../people/words.ts';
 import { session } from '../session.ts';
 import { findCommunities, readOffices } from '../street/offices.ts';
 import OfficeSelect from '../street/OfficeSelect.vue';
@@ -34,6 +37,8 @@ import { TEXTS } from './words.ts';
 const router = useRouter();
 const draft = useDraft<CommunityFields>('estate/new', { name: '', address: '', place: NO_PLACE, formed: '' });
 const isOperator = session.me?.operator === true;
+/** An operator can read the database, so she is the chair by default only on a laptop, where there is nobody else. */
+const isChair = ref(isOperator && service.isDesktop);
 const route = useRoute();
 const suggestedOffice = route.query['office'];
 const office = ref('');
@@ -102,9 +107,16 @@ const create = (): Promise<void> =>
     );
 
     draft.clear();
+    // The community exists even if this fails. The People screen then offers the role again.
+    const isAppointed =
+      isChair.value &&
+      (await becomeChair(id, key(id)).then(
+        () => true,
+        () => false,
+      ));
     await loadWork();
-    await router.replace(linkTo('people', id));
-    tell(TEXTS.created);
+    await router.replace(linkTo(isAppointed ? 'roll/import' : 'people', id));
+    tell(isAppointed ? PEOPLE.nowChair : TEXTS.created);
   });
 </script>
 
@@ -124,6 +136,9 @@ const create = (): Promise<void> =>
     <AskedPart v-slot="{ value }" :asked="placesQuery">
       <CommunityForm v-model="draft.fields" :places="value" :wrong="wrong" />
     </AskedPart>
+    <label v-if="isOperator" class="tick">
+      <input v-model="isChair" type="checkbox" />{{ t(PEOPLE.iAmChair) }}
+    </label>
     <p v-if="namesake" class="panel warn" role="alert">
       {{ t(TEXTS.namesake) }}
       <RouterLink :to="linkTo('people', namesake.id)" lang="zh-CN" @click="draft.clear()">

@@ -12,7 +12,6 @@ import { linkTo } from '../link.ts';
 import { readAppointedStaff } from '../people/staff.ts';
 import { tell } from '../told.ts';
 import { hasLapsedIn, loadWork, rolesIn, usePlace } from '../work.ts';
-import { rememberTrusteeLinks } from './links.ts';
 import OpeningDialog from './OpeningDialog.vue';
 import PointsPart from './PointsPart.vue';
 import SlipsDialog from './SlipsDialog.vue';
@@ -51,11 +50,6 @@ async function finishStep(step: StepName): Promise<void> {
   openDialog.value = undefined;
   tell(bilingual(`已完成：${STEPS[step].name.zh}`, `Done: ${STEPS[step].name.en}`));
   await reload();
-}
-
-function saveTrusteeLinks(links: readonly Schema<'TrusteeLink'>[]): void {
-  rememberTrusteeLinks(poll, links);
-  void finishStep('trustees');
 }
 
 const STATUS_LABELS = { done: TEXTS.done, now: TEXTS.next, waits: TEXTS.waits, later: TEXTS.later };
@@ -216,13 +210,9 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
 
     <TrusteesDialog
       v-if="openDialog === 'trustees'"
-      :community="community"
-      :poll="poll"
-      :began-from="value.poll.began_from"
-      :current-names="value.trustees?.trustees.map(({ name }) => name) ?? []"
-      :has-submissions="(value.trustees?.messages.length ?? 0) > 0"
+      :preparation="value"
       @close="openDialog = undefined"
-      @done="saveTrusteeLinks"
+      @done="finishStep('trustees')"
     />
     <VotersDialog
       v-else-if="openDialog === 'voters'"

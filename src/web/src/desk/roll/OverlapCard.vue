@@ -10,6 +10,7 @@ import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { DESK_TEXTS } from '../words.ts';
+import { loadWork } from '../work.ts';
 import { addressOf, linkToFlat } from './flats.ts';
 import type { Names } from './staff.ts';
 import { flatsOf } from './voters.ts';
@@ -40,6 +41,7 @@ const record = (): Promise<void> =>
 
     decision.value = saved.decision ?? undefined;
     isEditing.value = false;
+    await loadWork();
   });
 </script>
 

@@ -5,6 +5,7 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
+import NextTaskLink from '../today/NextTaskLink.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import NoRoll from './NoRoll.vue';
 import OverlapCard from './OverlapCard.vue';
@@ -43,6 +44,7 @@ const loadPage = (version: string, cursor: string | undefined) =>
           :names="names.value"
           :may-decide="mayDecide"
         />
+        <NextTaskLink v-if="mayDecide" />
       </template>
       <template #none><p class="empty">{{ t(TEXTS.noOverlap) }}</p></template>
     </MoreRows>

@@ -1,18 +1,20 @@
 <script setup lang="ts">
 /** Lets the chair choose two colleagues and decide who holds the keys. */
-import { computed, reactive, ref, useId } from 'vue';
-import { useForm } from '../../base/form.ts';
+import { computed, reactive, ref, useId, useTemplateRef } from 'vue';
+import { useForm, type Form } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import { rememberTrusteeLinks } from '../opening/links.ts';
+import TrusteeFields from '../opening/TrusteeFields.vue';
 import { session } from '../session.ts';
 import { DESK_TEXTS, ROLES } from '../words.ts';
 import { listDuties } from './duties.ts';
 import MemberCard from './MemberCard.vue';
 import RiskNote from './RiskNote.vue';
 import {
+  findKeyHolders,
   listAccounts,
   proposeKeyHolders,
   readTeam,
@@ -42,6 +44,14 @@ const chair = reactive<{ name: string; side: Side | undefined }>({
 const colleagues = reactive([proposeColleague(facts.members[1]), proposeColleague(facts.members[2])]);
 const keyHolders = ref(proposeKeyHolders(facts));
 const discardsKeys = ref(false);
+
+/** Outside trustees who are already appointed stay, because they may have made their keys. */
+const asksForTrustees = computed(
+  () => keyHolders.value === 'others' && (!facts.trustees || findKeyHolders(facts) !== 'others'),
+);
+const trusteeFields = useTemplateRef<{ appoint: (key: Form['key']) => Promise<void> }>('trusteeFields');
+/** The service returns each link only once, so these must survive a refusal of the trustees. */
+const invitations: Schema<'TeamInvitation'>[] = [];
 
 const isOneSided = computed(() => colleagues.every(({ side }) => side === chair.side));
 const alternative = computed((): { keyHolders: KeyHolders; label: Bilingual } => {
@@ -78,13 +88,15 @@ const submit = (): Promise<void> =>
       anew: discardsKeys.value,
     };
 
-    const { invitations } = await read(
+    const named = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/team', {
         params: { path: { community, poll }, header: key(body) },
         body,
       }),
     );
+    invitations.push(...named.invitations);
     if (keyHolders.value !== 'others') rememberTrusteeLinks(poll, []);
+    await trusteeFields.value?.appoint(key);
     emit('named', invitations);
   });
 </script>
@@ -140,6 +152,7 @@ const submit = (): Promise<void> =>
         {{ t(alternative.label) }}
       </button>
     </RiskNote>
+    <TrusteeFields v-if="asksForTrustees" ref="trusteeFields" :preparation="facts" :wrong="wrong" is-optional />
     <p v-if="facts.members.length > 0">{{ t(TEXTS.keepsAccount) }}</p>
     <label v-if="problem?.code === 'trustees_began' || discardsKeys" class="tick">
       <input v-model="discardsKeys" type="checkbox" />{{ t(TEXTS.discardKeys) }}

@@ -10,6 +10,7 @@ import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
+import NextTaskLink from '../today/NextTaskLink.vue';
 import { ROLES } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import { listDuties } from './duties.ts';
@@ -104,19 +105,11 @@ const renewInvitation = (member: Member): Promise<void> =>
           </RouterLink>
         </MemberCard>
       </div>
-      <RiskNote :key-holders="findKeyHolders(facts)" :poll="facts.poll">
-        <RouterLink
-          v-if="mayChange && !facts.trustees && !facts.poll.paper_only"
-          class="button"
-          :to="linkTo('opening', community, poll)"
-        >
-          {{ t(TEXTS.nameOthers) }}
-        </RouterLink>
-      </RiskNote>
+      <RiskNote :key-holders="findKeyHolders(facts)" :poll="facts.poll" />
       <div v-if="isChair" class="team-actions">
         <p><RouterLink :to="linkTo('staff', community, poll)">{{ t(TEXTS.more) }}</RouterLink></p>
         <button v-if="mayChange" type="button" class="button" @click="isChanging = true">{{ t(TEXTS.change) }}</button>
-        <RouterLink class="button main" to="/">{{ t(TEXTS.next) }}</RouterLink>
+        <NextTaskLink :poll="poll" />
       </div>
     </section>
   </AskedPart>

@@ -47,7 +47,6 @@ export const TEXTS = {
   discardKeys: bilingual('已经做好的钥匙作废，大家重新做', 'Discard the keys that were already made'),
   confirm: bilingual('就定这三个人', 'Confirm the team'),
   change: bilingual('换人或改分工', 'Change the team'),
-  next: bilingual('去看下一步', 'Go to the next step'),
   more: bilingual('再加计票人或上门的人', 'Add tellers or canvassers'),
 
   showInvitation: bilingual('出示新的邀请', 'Show a new invitation'),
@@ -80,7 +79,6 @@ export const TEXTS = {
   ),
   useOthers: bilingual('另请人保管钥匙', 'Use outside trustees'),
   useTeam: bilingual('由这三人保管钥匙', 'Let all three keep keys'),
-  nameOthers: bilingual('去指定钥匙保管人', 'Name the trustees'),
 
   myKey: bilingual('我的钥匙', 'My key'),
   askToSignIn: bilingual(

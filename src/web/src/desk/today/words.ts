@@ -3,6 +3,8 @@ import type { Role } from '../screen.ts';
 import { ROLES } from '../words.ts';
 
 export const TEXTS = {
+  nextTask: bilingual('下一步', 'Next'),
+  seeNext: bilingual('去看下一步', 'See what is next'),
   heading: bilingual('今天要做的事', 'Today’s tasks'),
   tasks: bilingual('待办', 'To do'),
   nothing: bilingual('现在没有等您办的事。', 'Nothing needs your attention now.'),

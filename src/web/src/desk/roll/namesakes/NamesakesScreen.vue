@@ -5,6 +5,7 @@ import { useForm } from '../../../base/form.ts';
 import AskedPart from '../../../base/parts/AskedPart.vue';
 import { orNone, useQuery } from '../../../base/query.ts';
 import { t, type Bilingual } from '../../../i18n/index.ts';
+import NextTaskLink from '../../today/NextTaskLink.vue';
 import { tell } from '../../told.ts';
 import { isInGroup, loadWork, usePlace } from '../../work.ts';
 import NoRoll from '../NoRoll.vue';
@@ -91,9 +92,7 @@ const save = (all: readonly Answer[], message: Bilingual): Promise<void> =>
     <p v-else-if="questions.length === 0" class="empty">{{ t(TEXTS.none) }}</p>
     <template v-else>
       <p v-if="unanswered.length > 0">{{ t(TEXTS.intro) }}</p>
-      <p v-else class="panel good">
-        {{ t(TEXTS.done) }}{{ ' ' }}<RouterLink to="/">{{ t(TEXTS.next) }}</RouterLink>
-      </p>
+      <p v-else class="panel good">{{ t(TEXTS.done) }} <NextTaskLink /></p>
       <p v-if="hasFrozenPoll" class="panel warn">{{ t(TEXTS.frozen) }}</p>
       <p v-if="mayAnswer && likelyAnswers.length > 0">
         <button type="button" class="button main" :disabled="sending" @click="save(likelyAnswers, TEXTS.saved)">

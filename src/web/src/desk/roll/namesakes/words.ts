@@ -8,7 +8,6 @@ export const TEXTS = {
   ),
   none: bilingual('没有需要核对的同名业主。', 'There are no namesakes to check.'),
   done: bilingual('同名业主都核对好了。', 'All namesakes have been checked.'),
-  next: bilingual('看下一步做什么', 'See what is next'),
   frozen: bilingual(
     '已经发布会议公告的表决，仍按公告时的名册计算。',
     'Changes to the roll do not affect polls that have already been announced.',
