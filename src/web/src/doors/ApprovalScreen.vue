@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** Shows the name on the roll, and records whether the person at the door or on the call is that owner. */
-import { Check, IdCard, Phone, Smartphone, UserRound } from 'lucide';
+import { Check } from 'lucide';
 import { computed, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import { room } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import ChoiceField from '../base/parts/ChoiceField.vue';
+import { POINTS } from '../desk/checks/points.ts';
 import { METHODS, TEXTS as CHECKS } from '../desk/checks/words.ts';
 import { api, read } from '../desk/client.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
@@ -17,7 +18,7 @@ import { findHome } from './rounds.ts';
 import type { Round } from './storage.ts';
 import { TEXTS } from './words.ts';
 
-type Method = 'in_person' | 'video' | 'call';
+type Method = keyof typeof POINTS;
 
 const { round, applicant, methods } = defineProps<{
   round: Round;
@@ -25,17 +26,6 @@ const { round, applicant, methods } = defineProps<{
   /** How she may have reached the owner. The first is preselected. */
   methods: readonly [Method, ...Method[]];
 }>();
-
-const NAME = { icon: IdCard, text: TEXTS.sameName };
-const FACE = { icon: UserRound, text: CHECKS.sameFace };
-const POINTS = {
-  in_person: [NAME, FACE, { icon: Smartphone, text: TEXTS.ownPhone }],
-  video: [NAME, FACE, { icon: Smartphone, text: CHECKS.readOut }],
-  call: [
-    { icon: UserRound, text: TEXTS.ownerAnswered },
-    { icon: Phone, text: TEXTS.readOnCall },
-  ],
-};
 
 const chosen = ref<Method | ''>(methods[0]);
 const method = computed(() => chosen.value || methods[0]);

@@ -10,7 +10,16 @@ import { hasPublicAddress } from '../base/service.ts';
 import { labelled } from '../desk/words.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
 import HandOverForm from './HandOverForm.vue';
-import { isDelivery, isDone, needsVisit, type Home, type Note, type Request } from './homes.ts';
+import {
+  hasConflict,
+  isDelivery,
+  isDone,
+  needsVisit,
+  USUAL_OUTCOMES,
+  type Home,
+  type Note,
+  type Request,
+} from './homes.ts';
 import OnlineProblem from './OnlineProblem.vue';
 import { phone, refresh } from './phone.ts';
 import { goTo } from './place.ts';
@@ -21,8 +30,6 @@ import { alsoOwns, OUTCOMES, promisedBy, STATES, TEXTS } from './words.ts';
 
 const { home, round } = defineProps<{ home: Home; round: Round }>();
 const emit = defineEmits<{ note: [Note]; withdraw: [id: string] }>();
-
-const DOOR_OUTCOMES = ['wants_paper', 'away', 'nobody_home', 'declined'] as const;
 
 const isHandingOver = ref(false);
 const isOwn = ({ by }: { by: string }): boolean => by === phone.snapshot?.account;
@@ -83,7 +90,7 @@ function handToOwner(slip: string): void {
   />
   <template v-else>
     <p v-if="home.is_owner_unknown && !isDone(home)" class="panel warn">{{ t(TEXTS.ownerUnknown) }}</p>
-    <p v-if="home.visits.some(({ conflicts }) => conflicts)" class="panel bad">{{ t(TEXTS.conflict) }}</p>
+    <p v-if="hasConflict(home)" class="panel bad">{{ t(TEXTS.conflict) }}</p>
     <p v-for="request in home.requests" :key="request.id" class="panel warn" role="status">
       {{ t(describeRequest(request)) }}
       <b v-if="needsVisit(request)">{{ t(promisedBy(short(deadline(request.due)))) }}</b>
@@ -124,7 +131,7 @@ function handToOwner(slip: string): void {
     />
     <div v-if="!isDone(home)" class="pair">
       <button
-        v-for="outcome in DOOR_OUTCOMES"
+        v-for="outcome in USUAL_OUTCOMES"
         :key="outcome"
         type="button"
         class="button"

@@ -10,6 +10,7 @@ let previous: string | undefined;
 /** Scans a stub or an owner's phone. Other QR codes are discarded immediately, as they may hold an owner's secret. */
 import { shallowRef, watch } from 'vue';
 import CameraView from '../base/parts/CameraView.vue';
+import { COMMON_TEXTS } from '../base/words.ts';
 import { TEXTS as CHECKS } from '../desk/checks/words.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
 import { groupedSerial, readSerial } from '../vote/serial.ts';
@@ -20,7 +21,7 @@ import OnlineProblem from './OnlineProblem.vue';
 import { goTo } from './place.ts';
 import SerialForm from './SerialForm.vue';
 import type { Round } from './storage.ts';
-import { TEXTS } from './words.ts';
+import { nameScanner, TEXTS } from './words.ts';
 
 const { round } = defineProps<{ round: Round }>();
 const emit = defineEmits<{ found: [] }>();
@@ -57,13 +58,13 @@ function handleCode(text: string | undefined): void {
 <template>
   <ApprovalScreen v-if="applicant" :round="round" :applicant="applicant" :methods="['in_person']" />
   <template v-else>
-    <h1>{{ t(round.takesChecks ? TEXTS.scanEither : TEXTS.scan) }}</h1>
+    <h1>{{ t(nameScanner(round)) }}</h1>
     <OnlineProblem v-if="problem" :problem="problem" />
     <p v-else class="panel" :class="{ bad: complaint }" role="status">
       {{ t(complaint ?? (round.takesChecks ? TEXTS.aimEither : TEXTS.aim)) }}
     </p>
     <button v-if="problem?.code === 'offline' && scannedCode" type="button" class="button" @click="lookUp(scannedCode)">
-      {{ t(TEXTS.tryAgain) }}
+      {{ t(COMMON_TEXTS.again) }}
     </button>
     <CameraView
       class="view camera"

@@ -2,9 +2,9 @@
 /** Takes the twelve digits on an owner's screen, and reports them as soon as they are complete. */
 import { ref, watch } from 'vue';
 import CodeField from '../base/CodeField.vue';
+import { COMMON_TEXTS } from '../base/words.ts';
 import { readSerial } from '../desk/checks/serial.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
-import { TEXTS } from './words.ts';
 
 defineProps<{ label: Bilingual; hasFailed: boolean }>();
 const emit = defineEmits<{ serial: [string] }>();
@@ -20,6 +20,6 @@ watch(typed, report);
 <template>
   <form @submit.prevent="report">
     <CodeField v-model="typed" :label="t(label)" :most="16" is-numeric />
-    <button v-if="hasFailed && readSerial(typed)" type="submit" class="button">{{ t(TEXTS.tryAgain) }}</button>
+    <button v-if="hasFailed && readSerial(typed)" type="submit" class="button">{{ t(COMMON_TEXTS.again) }}</button>
   </form>
 </template>

@@ -32,7 +32,11 @@ export function upgradeDoor(door: Home | OldDoor): Home {
   };
 }
 
+/** The outcomes that can be recorded for any home that has yet to take part. */
+export const USUAL_OUTCOMES = ['wants_paper', 'away', 'nobody_home', 'declined'] as const;
+
 export const isDone = ({ state }: Home): boolean => state === 'took_part' || state === 'seen_at_box';
+export const hasConflict = ({ visits }: Home): boolean => visits.some(({ conflicts }) => conflicts);
 export const isDelivery = ({ outcome }: Visit): boolean => ['in_person', 'household', 'letterbox'].includes(outcome);
 
 /** A replacement slip is delivered to the flat even if the owner is away. */
@@ -66,7 +70,7 @@ function removeVisit(before: Home, visit: Visit): Home {
   const home = { ...before, visits: before.visits.filter((other) => other !== visit) };
 
   // If two people reported the delivery, the other report still stands.
-  if (isDelivery(visit) && !before.visits.some(({ conflicts }) => conflicts)) {
+  if (isDelivery(visit) && !hasConflict(before)) {
     home.delivery = 'waiting';
     home.action = 'deliver_slip';
     if (home.state === 'delivered') home.state = 'waiting';

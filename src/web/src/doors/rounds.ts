@@ -1,7 +1,7 @@
 /** Turns a poll's homes into the cells and the count of a stairwell. */
 import { room } from '../base/figures.ts';
 import { bilingual, type Bilingual } from '../i18n/text.ts';
-import { isDone, type Home } from './homes.ts';
+import { hasConflict, isDone, type Home } from './homes.ts';
 import { isSameStair, type Cell, type Flat } from './stairs.ts';
 import type { Round } from './storage.ts';
 import { DUE_ITEMS, OUTCOMES, STATES, TEXTS, toDeliver, toFind, VISIT_WORDS, withFlat } from './words.ts';
@@ -15,7 +15,7 @@ const OWN_ACTIONS: readonly Home['action'][] = [...DELIVERIES, 'visit', 'remind'
 /** Returns the few words that say most about a home. */
 export function labelHome(home: Home): Bilingual {
   const { state, action, visits } = home;
-  if (visits.some(({ conflicts }) => conflicts)) return TEXTS.conflictTag;
+  if (hasConflict(home)) return TEXTS.conflictTag;
   if (isDone(home)) return STATES[state];
   if (home.marks.includes('void_paper')) return TEXTS.voidPaperTag;
   if (home.wish) return OUTCOMES[home.wish];

@@ -3,7 +3,8 @@ import type { Schema } from '../base/query.ts';
 import { readFloor } from '../base/spelling.ts';
 import type { Bilingual } from '../i18n/text.ts';
 
-export type Flat = Pick<Schema<'VoterHome'>, 'building' | 'stair' | 'room'>;
+export type Stairwell = Pick<Schema<'VoterHome'>, 'building' | 'stair'>;
+export type Flat = Stairwell & Pick<Schema<'VoterHome'>, 'room'>;
 
 /** A flat as its stairwell shows it. */
 export interface Cell {
@@ -20,8 +21,8 @@ function group<T>(items: readonly T[], keyOf: (item: T) => unknown): [T, ...T[]]
   return [...groups.values()];
 }
 
-const toStairKey = ({ building, stair }: Flat): string => `${building}\n${stair}`;
-export const isSameStair = (one: Flat, other: Flat): boolean => toStairKey(one) === toStairKey(other);
+const toStairKey = ({ building, stair }: Stairwell): string => `${building}\n${stair}`;
+export const isSameStair = (one: Stairwell, other: Stairwell): boolean => toStairKey(one) === toStairKey(other);
 export const groupByStair = <T extends Flat>(flats: readonly T[]): [T, ...T[]][] => group(flats, toStairKey);
 
 /** Groups cells by floor, from the ground up. Flats with no recognisable floor, such as shops, come first. */

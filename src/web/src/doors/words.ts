@@ -22,7 +22,6 @@ export const TEXTS = {
     '这一步要有信号。请走到有信号的地方再试。',
     'This step needs a signal. Move to where you have one, and try again.',
   ),
-  tryAgain: bilingual('再试一次', 'Try again'),
   refresh: bilingual('上传并刷新', 'Send and refresh'),
   signIn: bilingual('要上传，请再登录一次', 'Sign in again to send'),
   signInAgain: bilingual('请再登录一次', 'Please sign in again'),
@@ -182,13 +181,6 @@ export const TEXTS = {
   save: bilingual('记下', 'Save'),
   line: bilingual('签了字的回答', 'Signed response'),
 
-  sameName: bilingual(
-    '证件上是这个姓名（单位看执照和授权书）',
-    'The ID has this name (for a company, see its licence and authorisation)',
-  ),
-  ownPhone: bilingual('码在本人的手机上，不是截图', 'The code is on their own phone, not a screenshot'),
-  ownerAnswered: bilingual('接电话的是这位业主，是自己登记的', 'This owner answered, and made the registration'),
-  readOnCall: bilingual('数字是在这通电话里念的', 'They read out the digits during this call'),
   needsTwo: bilingual(
     '这位业主拿不到通知单，要两位工作人员各核对一次。',
     'This owner cannot get the slip, so two staff members must each check them.',

@@ -81,8 +81,12 @@ test('a paper-only poll is printed at once, and its boxes count towards the turn
       printed += await page.locator('.serial').count();
       await pressButton(page, '关闭');
     }
-    await expect(page.locator('.selection')).toHaveCount(0);
+    await page.getByRole('heading', { name: '送完以后，按单元登记' }).waitFor();
+
+    await goTo(page, '投票', '各户');
     await findRow(page, '3栋2单元101').getByRole('link', { name: '登记送票' }).waitFor();
+    await expect(page.locator('.selection')).toHaveCount(0);
+    await expect(page.getByRole('link', { name: /^还没送/ })).toHaveCount(1);
     await close();
   });
 
@@ -184,8 +188,11 @@ test('a paper-only poll is printed at once, and its boxes count towards the turn
 
     await page.getByRole('link', { name: '安排上门' }).click();
     await expect(findCount(page, `还没参加 ${remaining}`)).toHaveAttribute('aria-current', 'true');
+    await findBox(page, '4栋1单元').waitFor();
+    await expect(findBox(page, '4栋1单元901')).toHaveCount(0);
     await pressButton(page, '打印名单');
     await expect(page.locator('.sheet-paper tbody tr')).toHaveCount(remaining);
+    await shoot(page, 'homes-visit-list');
   });
 
   await test.step('the tellers see the ticked flat whose envelope is missing', async () => {
@@ -261,7 +268,13 @@ test('staff deliver slips, answer requests and print for the homes that asked', 
     await pressButton(page, '记下已送达');
     await findRow(page, '3栋2单元202').getByRole('button', { name: '记上门' }).click();
     await pressButton(page, '人在外地');
+    await expect(findRow(page, '3栋2单元202')).toContainText('记：人在外地');
     await findRow(page, '3栋2单元202').getByRole('button', { name: '打电话' }).click();
+    await page.getByRole('link', { name: OWNERS[3][2] }).waitFor();
+    await pressButton(page, '关闭');
+
+    await pressButton(page, '3栋2单元202');
+    await pressButton(page, '看电话');
     await page.getByRole('link', { name: OWNERS[3][2] }).waitFor();
     await pressButton(page, '关闭');
   });
@@ -293,6 +306,7 @@ test('staff deliver slips, answer requests and print for the homes that asked', 
     await pressButton(desk.page, '打印 2 张纸质选票');
     await expect(desk.page.locator('.sheet-paper .label')).toHaveCount(2);
     await desk.page.locator('.sheet-paper').getByText(POSTAL_ADDRESS).waitFor();
+    await shoot(desk.page, 'homes-postal');
     await pressButton(desk.page, '关闭');
 
     await findRow(desk.page, '3栋2单元201').getByRole('button', { name: '打印选票' }).click();
@@ -308,13 +322,13 @@ test('staff deliver slips, answer requests and print for the homes that asked', 
     await visit(6, 'refused');
     await visit(7, 'refused');
     await page.reload();
-    await expect(findRow(page, '3栋2单元302')).toContainText('送达记录有出入');
+    await expect(findRow(page, '3栋2单元302')).toContainText('记录对不上');
 
     await pressButton(page, '3栋2单元302');
     const [photo] = await Promise.all([page.waitForEvent('download'), pressButton(page, '照片')]);
     expect(await photo.failure()).toBeNull();
     await pressButton(page, '这条记错了');
-    await expect(findRow(page, '3栋2单元302')).not.toContainText('送达记录有出入');
+    await expect(findRow(page, '3栋2单元302')).not.toContainText('记录对不上');
   });
 
   await test.step('the menu has the photo rule, the register and the public notice', async () => {

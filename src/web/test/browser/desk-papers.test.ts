@@ -382,10 +382,11 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       await page.getByText('票箱：社区服务站、3栋门厅').waitFor();
       serials = [...papers.map(({ serial }) => serial), ...(await printed('打印 7 张纸质选票'))];
       expect(serials).toHaveLength(OWNERS.length);
+      await page.waitForURL(/papers$/);
+      await openTab(page, '各户');
       await page.getByRole('checkbox', { name: '全选' }).check();
       expect(await printed('打印 7 张纸质选票')).toEqual(serials.slice(1));
 
-      await openTab(page, '纸质选票');
       await page.locator('summary', { hasText: '每一张票' }).click();
       expect(await printed('重印这一张')).toHaveLength(1);
       await page.getByText('这些数怎么算').click();
@@ -686,7 +687,30 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       await pressButton(page, '关闭');
 
       expect(await page.locator('.checklist').innerText()).toContain('分工空着的请手填');
-      for (const name of await page.locator('.checklist strong').allInnerTexts()) await uploadScan(page, name);
+      const [ownPaper = '', ...others] = await page.locator('.checklist strong').allInnerTexts();
+      const together = page.getByLabel('一起上传');
+      await together.setInputFiles(SCAN);
+      await pressButton(page, '全都有');
+      await pressButton(page, '上传');
+      await page.getByText('照片比勾选的材料还少').waitFor();
+      await inspect(page, 'filing-pages');
+      await pressButton(page, '取消');
+
+      // If one page is rejected, the others must not make the documents count as supplied.
+      await together.setInputFiles([SCAN, { name: 'a.pdf', mimeType: 'application/pdf', buffer: Buffer.from('text') }]);
+      await pressButton(page, '全都有');
+      await pressButton(page, '上传');
+      await page.getByRole('dialog').getByRole('alert').waitFor();
+      const { checklist } = await stage.chair.ok<Schema<'Filing'>>('GET', `${stage.path}/filing`);
+      expect(checklist.filter(({ missing }) => !missing)).toEqual([]);
+      await pressButton(page, '取消');
+
+      await together.setInputFiles(others.map(() => SCAN));
+      await pressButton(page, '全都有');
+      await page.getByRole('dialog').getByLabel(ownPaper).uncheck();
+      await pressButton(page, '上传');
+      await page.getByText('还差 1 份').waitFor();
+      await uploadScan(page, ownPaper);
       await page.getByText('材料齐了').waitFor();
 
       const recordEvent = async (event: string, text: string): Promise<void> => {
@@ -706,7 +730,6 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       await recordEvent('退回补正', '请另交办公用房证明');
       await inspect(page, 'filing');
       await uploadScan(page, '办公用房证明');
-      await recordEvent('准予备案', '南备字第7号');
 
       await page.getByText('系统附上的材料').click();
       for (const [name, most] of Object.entries({
@@ -718,7 +741,7 @@ test('a poll with a registrar and paper ballots goes from announcement to filing
       }))
         expect.soft(await countPrintedPages(page, name), name).toBeLessThanOrEqual(most);
 
-      await page.getByRole('button', { name: /最后一步/ }).click();
+      await recordEvent('准予备案', '南备字第7号');
       await confirmWarnings(page);
       await page.getByRole('dialog').getByRole('button', { name: '公开“已经备案”' }).click();
       await page.getByText('已完成：公开“已经备案”').waitFor();

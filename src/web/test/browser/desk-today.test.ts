@@ -152,6 +152,10 @@ test('Today follows an election through every phase beside another poll', async 
     await stage.step('publish-result', {});
     await expectElection(page, stage, /结果/, 'result');
     await expect(page.locator('.gauge')).toHaveCount(2);
+
+    // The eighth owner has neither voted nor a recorded delivery.
+    await goTo(page, '投票', '各户');
+    await page.getByText('送达不能再补登').waitFor();
   });
   expect(complaints).toEqual([]);
 });

@@ -35,7 +35,7 @@ async function openScreen(page: Page, path: string, tab: string): Promise<void> 
 
 /**
  * Prints the ballots of some stairwells or flats, named as on the screen, or else of every home. `inspect` runs while
- * each print job is shown.
+ * each print job is shown. The hand-out then opens by itself.
  */
 export async function printPapers(
   teller: Page,
@@ -46,9 +46,10 @@ export async function printPapers(
   await teller.getByRole('checkbox', { name: '全选' }).waitFor();
 
   // A paper-only poll starts with every home selected.
-  if (await teller.getByRole('link', { name: '还没送选票' }).isVisible()) await teller.locator('.selection').waitFor();
+  const rows = teller.locator('.home-rows');
+  await expect(rows).not.toHaveAttribute('aria-busy', 'true');
   for (const name of names) await teller.getByRole('checkbox', { name, exact: true }).check();
-  await expect(teller.locator('.home-rows')).not.toHaveAttribute('aria-busy', 'true');
+  await expect(rows).not.toHaveAttribute('aria-busy', 'true');
 
   const papers: Paper[] = [];
   const button = teller.getByRole('button', { name: /^打印 \d+ 张纸质选票/ });
@@ -63,6 +64,8 @@ export async function printPapers(
     await inspect?.(serials.length);
     await printSheet(teller);
   } while (await button.isVisible());
+
+  await teller.waitForURL(/\/papers$/);
   return papers;
 }
 

@@ -79,6 +79,34 @@ test("a committee's poll starts as paper-only if phones cannot reach the service
   await expect(page.locator('.card', { hasText: '业主怎么投票' })).toContainText('这次只用纸质选票：');
 });
 
+test('no menu item refuses a member who faces recall', async ({ browser, program }) => {
+  const estate = await Estate.create(program, { rules: 'national' });
+  const group = await sitDown(browser, program, estate.chair);
+  await enterCommittee(group.page);
+  const director = await program.accepts(await makeLink(group.page, DIRECTOR));
+  await chooseInMenu(group.page, '发起罢免');
+  await group.page.getByRole('checkbox', { name: DIRECTOR }).check();
+  await submit(group.page, '建好草稿');
+  await group.page.waitForURL(/items$/);
+
+  const { page } = await sitDown(browser, program, director, new URL(group.page.url()).hash.slice(1));
+  await page.getByText(`是否罢免${DIRECTOR}`).first().waitFor();
+
+  // A set's iterator also visits what is added on the way.
+  const screens = new Set([page.url()]);
+  const refusing: string[] = [];
+  for (const screen of screens) {
+    await page.goto('about:blank');
+    await page.goto(screen, { waitUntil: 'networkidle' });
+    if ((await page.locator('main').getByRole('alert').count()) > 0) refusing.push(screen);
+
+    for (const link of await page.locator('nav a[href*="/p/"], .menu a[href*="/p/"]').all())
+      screens.add(new URL((await link.getAttribute('href')) ?? '', screen).href);
+  }
+  expect([...screens]).toContainEqual(expect.stringMatching(/\/homes$/));
+  expect(refusing).toEqual([]);
+});
+
 for (const engine of ENGINES) {
   test(`an alternate replaces a committee member who sells their flat (${engine})`, async ({
     browser,

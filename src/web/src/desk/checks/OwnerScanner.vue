@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** The staff screen for advance identity checks. The camera reopens after each owner, so a check takes one tap. */
-import { IdCard, Info, ScanLine, Smartphone, UserRound } from 'lucide';
-import { nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import CodeField from '../../base/CodeField.vue';
+import { Info, ScanLine } from 'lucide';
+import { nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { groupSerial } from '../../base/identity/check/offer.ts';
@@ -13,13 +12,14 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import QrCode from '../../base/QrCode.vue';
 import type { Schema } from '../../base/query.ts';
+import SerialForm from '../../doors/SerialForm.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { quiet, tell } from '../told.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import './checks.css';
-import { readSerial } from './serial.ts';
+import { POINTS } from './points.ts';
 import { METHODS, TEXTS } from './words.ts';
 
 const { community, isForReviewer } = defineProps<{
@@ -43,7 +43,6 @@ const method = ref<(typeof LIVE_METHODS)[number] | ''>('in_person');
 
 const isScanning = ref(false);
 const cameraProblem = shallowRef<Bilingual>();
-const enteredSerial = ref('');
 const pendingOwner = shallowRef<Schema<'OwnerToCheck'> & { serial: string }>();
 const heading = useTemplateRef<HTMLElement>('heading');
 const { sending, problem, clear, key, send } = useForm();
@@ -75,14 +74,10 @@ function readFrame(code: string | undefined): void {
   void send(() => lookUp(code));
 }
 
-function lookUpEnteredSerial(): void {
-  const serial = readSerial(enteredSerial.value);
-  if (!serial) return;
-
+function lookUpEnteredSerial(serial: string): void {
   method.value = isForReviewer ? 'video' : 'in_person';
   void send(() => lookUp(serial));
 }
-watch(enteredSerial, lookUpEnteredSerial);
 
 function toggleCamera(): void {
   isScanning.value = !isScanning.value;
@@ -97,7 +92,6 @@ function reportNoCamera(): void {
 
 function startOver(): void {
   pendingOwner.value = undefined;
-  enteredSerial.value = '';
   clear();
 }
 
@@ -128,14 +122,8 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       :label="t(TEXTS.method)"
       :choices="LIVE_METHODS.map((value) => ({ value, name: t(METHODS[value]) }))"
     />
-    <p class="row">
-      <AppIcon :icon="IdCard" />{{ t(TEXTS.sameName) }}
-    </p>
-    <p class="row">
-      <AppIcon :icon="UserRound" />{{ t(TEXTS.sameFace) }}
-    </p>
-    <p class="row">
-      <AppIcon :icon="Smartphone" />{{ t(method === 'video' ? TEXTS.readOut : TEXTS.ownPhone) }}
+    <p v-for="{ icon, text } in POINTS[method || 'in_person']" :key="text.en" class="row">
+      <AppIcon :icon="icon" />{{ t(text) }}
     </p>
     <p class="note">
       <AppIcon :icon="Info" />{{ t(TEXTS.doNotDeliver) }}
@@ -160,9 +148,7 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       <button type="button" class="button" :class="{ main: !isScanning }" @click="toggleCamera">
         <AppIcon :icon="ScanLine" />{{ t(isScanning ? TEXTS.stopScanning : TEXTS.scan) }}
       </button>
-      <form @submit.prevent="lookUpEnteredSerial">
-        <CodeField v-model="enteredSerial" :label="t(TEXTS.serial)" :most="16" is-numeric />
-      </form>
+      <SerialForm :label="TEXTS.serial" :has-failed="problem !== undefined" @serial="lookUpEnteredSerial" />
       <FoldPart :title="t(TEXTS.ownersEntry)">
         <QrCode :text="ownersLink" :label="ownersLink" />
       </FoldPart>

@@ -24,19 +24,6 @@ export const TEXTS = {
   serial: bilingual('或者填 12 位编号', 'Or enter the 12-digit number'),
   isOwner: bilingual('是这位业主吗？', 'Is this the owner?'),
   onRoll: bilingual('名册上写的是', 'The roll says'),
-  sameName: bilingual(
-    '证件上是这个姓名（单位看营业执照和授权书）',
-    'The ID has this name (for a company, check its licence and authorisation)',
-  ),
-  sameFace: bilingual('照片和眼前的人对得上', 'The photo shows this person'),
-  ownPhone: bilingual(
-    '扫的是本人手机上的码，不是别人发来的图',
-    'The code is on their own phone, and is not a forwarded picture',
-  ),
-  readOut: bilingual(
-    '数字是视频里的人念的，证件是原件，没有遮挡',
-    'The person on the call read out the digits, and showed the original ID uncovered',
-  ),
   method: bilingual('怎么核对的？', 'How did you check?'),
   doNotDeliver: bilingual(
     '核验会记下您的姓名。这户的投票通知单，请让别人去印、去送。',
@@ -57,8 +44,8 @@ export const TEXTS = {
   revoke: bilingual('撤销', 'Revoke'),
   revokeCheck: bilingual('撤销核验', 'Revoke the check'),
   revokeEffect: bilingual(
-    '业主要重新核验，才能再用那部手机投票。他会看到是您撤销的。已经投出的票仍然算数；是冒名投的，请录入异议。',
-    'The owner will need a new ID check, and will see that you revoked this one. A ballot that has been cast still counts. If somebody else cast it, record an objection.',
+    '重新核对之前，业主不能用那部手机投票；照片会回到「核对登记」。他会看到是您撤销的。已经投出的票仍然算数；是冒名投的，请录入异议。',
+    'The owner cannot vote on that phone until approved again, and will see that you revoked this check. A photo returns to the queue. A ballot that has been cast still counts. If somebody else cast it, record an objection.',
   ),
   revokeAll: (witness: string): Bilingual =>
     bilingual(`${witness}做的核验全部撤销`, `Revoke every check by ${witness}`),

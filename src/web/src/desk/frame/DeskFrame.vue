@@ -87,6 +87,8 @@ const entries = computed(() =>
     lacksCommittee: !community.value?.has_committee && !tasksOf(community.value)?.committee,
     lacksSms: !hasSms(),
     lacksPublicAddress: !hasPublicAddress(),
+    facesRecall:
+      tasksOf(community.value)?.polls.some(({ id, is_own_recall: isOwn }) => isOwn && id === poll.value?.id) ?? false,
     tasks: tasksOf(community.value)?.tasks.filter(isDue) ?? [],
     hidesToday: offices.value !== undefined && !hasOtherWork.value,
     screen: screen.value,

@@ -15,6 +15,8 @@ export interface Situation {
   readonly lacksCommittee?: boolean;
   readonly lacksSms?: boolean;
   readonly lacksPublicAddress?: boolean;
+  /** Whether the poll proposes to recall the user. */
+  readonly facesRecall?: boolean;
 }
 
 export const BEFORE_VOTING = ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'];
@@ -48,6 +50,20 @@ const TELLER_STATES: Readonly<Record<string, readonly string[]>> = {
   opening: [],
 };
 
+/** The server refuses these to a member in the poll about her own recall. */
+const CLOSED_IN_OWN_RECALL = [
+  'objections',
+  'turnout',
+  'papers',
+  'envelopes',
+  'witness',
+  'mandates',
+  'count',
+  'filing',
+  'team',
+  'staff',
+];
+
 function isTooEarly(path: string, state: string): boolean {
   const position = STATES.indexOf(state);
   return position >= 0 && position < STATES.indexOf(SHOWN_FROM[path] ?? 'draft');
@@ -55,8 +71,9 @@ function isTooEarly(path: string, state: string): boolean {
 
 export function isTabRelevant(
   path: string,
-  { roles, poll, lacksCommittee, lacksSms, lacksPublicAddress }: Situation,
+  { roles, poll, lacksCommittee, lacksSms, lacksPublicAddress, facesRecall }: Situation,
 ): boolean {
+  if (facesRecall && CLOSED_IN_OWN_RECALL.includes(path)) return false;
   if (lacksCommittee && poll && isTooEarly(path, poll.state)) return false;
 
   const isTeller = roles.includes('teller') && !roles.includes('chair');

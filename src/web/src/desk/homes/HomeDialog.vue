@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Shows one home's requests and visits, and records what came of a visit or a call. */
-import { computed } from 'vue';
+import { computed, shallowRef } from 'vue';
 import { room } from '../../base/figures.ts';
 import { randomKey, useForm } from '../../base/form.ts';
-import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { useQuery, type Schema } from '../../base/query.ts';
+import type { Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
+import { hasConflict, isDone, USUAL_OUTCOMES } from '../../doors/homes.ts';
 import VisitText from '../../doors/VisitText.vue';
-import { OUTCOMES } from '../../doors/words.ts';
+import { OUTCOMES, STATES } from '../../doors/words.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { api, download, read } from '../client.ts';
 import { saveBytes } from '../file.ts';
@@ -18,10 +18,10 @@ import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { linkToRegistration, mayAct } from './actions.ts';
 import { changeTicks } from './bulk.ts';
-import { hasConflict, type Home, type ListContext } from './homes.ts';
+import type { Home, ListContext } from './homes.ts';
 import PhoneNumbers from './PhoneNumbers.vue';
 import RequestPart from './RequestPart.vue';
-import { ACTIONS, describeHome, DETAILS, nameHomeState, OTHERS_ACTIONS, TEXTS } from './words.ts';
+import { ACTIONS, describeHome, DETAILS, OTHERS_ACTIONS, REQUEST, TEXTS } from './words.ts';
 
 const { context, home, isCalling, refresh } = defineProps<{
   context: ListContext;
@@ -40,20 +40,11 @@ const needsCheck = home.action === 'call' && home.registration !== undefined;
 const registrationLink = linkToRegistration(home, context);
 const seesPhotos = roles.some((role) => ['chair', 'member', 'supervisor', 'canvasser'].includes(role));
 
-const numbersQuery = useQuery(async () => {
-  if (!isCalling) return undefined;
-
-  const params = { path: { ...path, number: home.number } };
-  return (await read(api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', { params }))).phones;
-});
-
 const outcomes = computed<Schema<'VisitOutcome'>[]>(() => {
   if (!context.mayRecord || !home.action) return [];
 
   const fulfilled = home.wish ? (['wish_met'] as const) : [];
-  if (home.state === 'took_part' || home.state === 'seen_at_box' || home.action === 'answer_request')
-    return [...fulfilled];
-  return [...fulfilled, 'wants_paper', 'away', 'nobody_home', 'declined'];
+  return isDone(home) || home.action === 'answer_request' ? [...fulfilled] : [...fulfilled, ...USUAL_OUTCOMES];
 });
 
 function finish(words: Bilingual, undo?: () => Promise<unknown>): void {
@@ -68,6 +59,15 @@ const takeBack = (visit: string): Promise<unknown> =>
   });
 
 const { sending, problem, send } = useForm();
+
+const phones = shallowRef<readonly string[]>();
+const showNumbers = (): Promise<void> =>
+  send(async () => {
+    const params = { path: { ...path, number: home.number } };
+    const answer = api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', { params });
+    phones.value = (await read(answer)).phones;
+  });
+if (isCalling) void showNumbers();
 
 const recordVisit = (outcome: Schema<'VisitOutcome'>): Promise<void> =>
   send(async () => {
@@ -98,14 +98,15 @@ const savePhoto = (visit: string): Promise<void> =>
 <template>
   <DialogFrame
     :heading="`${t(room(home))} ${home.is_owner_unknown ? t(TEXTS.unknownOwner) : home.name}`"
-    :hint="t(nameHomeState(home.state, context.summary))"
+    :hint="t(STATES[home.state])"
     @close="$emit('close')"
   >
     <FormProblem :problem="problem" />
     <p v-if="note">{{ t(note) }}</p>
-    <AskedPart v-if="isCalling" v-slot="{ value }" :asked="numbersQuery">
-      <PhoneNumbers :phones="value ?? []" />
-    </AskedPart>
+    <PhoneNumbers v-if="phones" :phones="phones" />
+    <p v-else-if="home.action === 'call' && mayAct(home, context)">
+      <button type="button" class="button" :disabled="sending" @click="showNumbers">{{ t(REQUEST.show) }}</button>
+    </p>
     <RequestPart
       v-for="request in home.requests"
       :key="request.id"
@@ -170,12 +171,7 @@ const savePhoto = (visit: string): Promise<void> =>
       </RouterLink>
       <RouterLink v-else class="button" :to="linkToFlat(path.community, home)">{{ t(DETAILS.toFlat) }}</RouterLink>
       <button
-        v-if="
-          home.state === 'seen_at_box' &&
-          !home.is_tick_locked &&
-          context.mayRecord &&
-          context.summary.tick_stage === 'entering'
-        "
+        v-if="home.state === 'seen_at_box' && !home.is_tick_locked && context.mayTick"
         type="button"
         class="button"
         :disabled="sending"

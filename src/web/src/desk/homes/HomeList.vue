@@ -6,19 +6,11 @@ import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Page, type Schema } from '../../base/query.ts';
+import { isSameStair, type Stairwell } from '../../doors/stairs.ts';
 import { t } from '../../i18n/index.ts';
 import { nameStair } from '../words.ts';
 import HomeDialog from './HomeDialog.vue';
-import {
-  isSameStairwell,
-  readAll,
-  readPage,
-  type Filter,
-  type Home,
-  type HomesQuery,
-  type ListContext,
-  type Stairwell,
-} from './homes.ts';
+import { readAll, readPage, type Filter, type Home, type HomesQuery, type ListContext } from './homes.ts';
 import HomeTable from './HomeTable.vue';
 import ListMenu from './ListMenu.vue';
 import { useSelection } from './selection.ts';
@@ -55,7 +47,7 @@ const search = (): Promise<unknown> => setFilter({ q: searchText.value.trim() ||
 const stairIndex = computed({
   get: () => {
     const { building = '', stair = '' } = filter.value;
-    return context.summary.stairs.findIndex((one) => isSameStairwell(one, { building, stair }));
+    return context.summary.stairs.findIndex((one) => isSameStair(one, { building, stair }));
   },
   set: (index) => {
     const { building, stair } = context.summary.stairs[index] ?? {};
@@ -120,7 +112,7 @@ watch(
 
 /** Selects or clears every home that the filter finds, in one stairwell or in all. */
 function selectGroup(stairwell: Stairwell | undefined, isSelected: boolean): void {
-  const isInGroup = (home: Home): boolean => !stairwell || isSameStairwell(home, stairwell);
+  const isInGroup = (home: Home): boolean => !stairwell || isSameStair(home, stairwell);
   const { items = [], next } = rowsQuery.value ?? {};
   selection.set(items.filter(isInGroup), isSelected);
 
@@ -130,6 +122,18 @@ function selectGroup(stairwell: Stairwell | undefined, isSelected: boolean): voi
   const place = stairwell?.building ? { building: stairwell.building } : {};
   load(async () => selection.set((await readAll(path, { ...filter.value, ...place })).filter(isInGroup), isSelected));
 }
+
+/** A tick list has every flat, so each one can be marked in its own stairwell. */
+const furtherFlats = computed(() => {
+  const { shared_flats: flats, shared_done: done } = context.summary;
+  const { q, mark, state = 'open' } = filter.value;
+  if (q || mark || state !== 'open' || !context.mayTick) return [];
+
+  return flats.filter(
+    ({ number, is_main: isMain, address, others: [main = address] }) =>
+      !isMain && !isSameStair(address, main) && !(filter.value.state && done.includes(number)),
+  );
+});
 
 const selectOwner = ({ number, others: [main] }: Schema<'VoterFlat'>, isSelected: boolean): void =>
   load(async () => {
@@ -204,12 +208,7 @@ function act(home: Home): void {
             :context="context"
             :homes="items"
             :selection="selection"
-            :lists-further-flats="
-              !filter.q &&
-              !filter.mark &&
-              (filter.state ?? 'open') === 'open' &&
-              context.summary.tick_stage === 'entering'
-            "
+            :further-flats="furtherFlats"
             @select-group="selectGroup"
             @select-owner="selectOwner"
             @open="opened = { home: $event, isCalling: false }"

@@ -3,19 +3,22 @@
 import { computed } from 'vue';
 import { room } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
+import { groupByStair, isSameStair, type Stairwell } from '../../doors/stairs.ts';
+import { STATES } from '../../doors/words.ts';
 import { t } from '../../i18n/index.ts';
 import { nameStair } from '../words.ts';
 import { linkToAction, mayAct } from './actions.ts';
-import { groupByStairwell, isSameStairwell, type Home, type ListContext, type Stairwell } from './homes.ts';
+import type { Home, ListContext } from './homes.ts';
+import SelectCell from './SelectCell.vue';
 import type { Selection } from './selection.ts';
-import { ACTIONS, describeHome, MARKS, nameHomeState, OTHERS_ACTIONS, sameOwner, TEXTS } from './words.ts';
+import { ACTIONS, describeHome, MARKS, OTHERS_ACTIONS, sameOwner, TEXTS } from './words.ts';
 
-const { context, homes, selection, listsFurtherFlats } = defineProps<{
+const { context, homes, selection, furtherFlats } = defineProps<{
   context: ListContext;
   homes: readonly Home[];
   selection: Selection;
-  /** Whether to show the flats whose row is in another stairwell, which can be ticked at a box too. */
-  listsFurtherFlats: boolean;
+  /** The flats whose owner's row is in another stairwell. */
+  furtherFlats: readonly Schema<'VoterFlat'>[];
 }>();
 defineEmits<{
   selectGroup: [stairwell: Stairwell | undefined, isSelected: boolean];
@@ -38,19 +41,13 @@ const TONES: Readonly<Record<Home['state'], string>> = {
 };
 
 const maySelect = computed(() => context.mayRecord || context.mayPrint);
-const furtherFlats = computed(() =>
-  context.summary.shared_flats.filter(
-    ({ is_main: isMain, address, others: [main] }) => !isMain && main && !isSameStairwell(address, main),
-  ),
-);
 const groups = computed(() =>
-  groupByStairwell(homes).map((group) => ({
-    ...group,
-    rows: group.homes.map((home) => ({ home, note: describeHome(home), link: linkToAction(home, context) })),
-    further:
-      listsFurtherFlats && context.mayRecord
-        ? furtherFlats.value.filter(({ address }) => isSameStairwell(address, group))
-        : [],
+  groupByStair(homes).map((neighbours) => ({
+    building: neighbours[0].building,
+    stair: neighbours[0].stair,
+    homes: neighbours,
+    rows: neighbours.map((home) => ({ home, note: describeHome(home), link: linkToAction(home, context) })),
+    further: furtherFlats.filter(({ address }) => isSameStair(address, neighbours[0])),
   })),
 );
 const areSelected = (group: readonly Home[]): boolean => group.every(({ number }) => selection.has(number));
@@ -60,16 +57,12 @@ const areSelected = (group: readonly Home[]): boolean => group.every(({ number }
   <table class="list">
     <thead>
       <tr>
-        <td v-if="maySelect" class="select">
-          <label>
-            <input
-              type="checkbox"
-              :aria-label="t(TEXTS.selectAll)"
-              :checked="areSelected(homes)"
-              @change="$emit('selectGroup', undefined, !areSelected(homes))"
-            />
-          </label>
-        </td>
+        <SelectCell
+          v-if="maySelect"
+          :name="TEXTS.selectAll"
+          :is-selected="areSelected(homes)"
+          @select="$emit('selectGroup', undefined, $event)"
+        />
         <th scope="col">{{ t(TEXTS.flat) }}</th>
         <th scope="col" class="minor">{{ t(TEXTS.owner) }}</th>
         <th scope="col">{{ t(TEXTS.state) }}</th>
@@ -79,29 +72,20 @@ const areSelected = (group: readonly Home[]): boolean => group.every(({ number }
     </thead>
     <tbody v-for="group in groups" :key="nameStair(group).zh">
       <tr v-if="maySelect && groups.length > 1" class="stairwell">
-        <td class="select">
-          <label>
-            <input
-              type="checkbox"
-              :aria-label="t(nameStair(group))"
-              :checked="areSelected(group.homes)"
-              @change="$emit('selectGroup', group, !areSelected(group.homes))"
-            />
-          </label>
-        </td>
+        <SelectCell
+          :name="nameStair(group)"
+          :is-selected="areSelected(group.homes)"
+          @select="$emit('selectGroup', group, $event)"
+        />
         <th scope="rowgroup" colspan="5">{{ t(nameStair(group)) }}</th>
       </tr>
       <tr v-for="{ home, note, link } in group.rows" :key="home.number" :class="{ chosen: selection.has(home.number) }">
-        <td v-if="maySelect" class="select">
-          <label>
-            <input
-              type="checkbox"
-              :aria-label="t(room(home))"
-              :checked="selection.has(home.number)"
-              @change="selection.set([home], !selection.has(home.number))"
-            />
-          </label>
-        </td>
+        <SelectCell
+          v-if="maySelect"
+          :name="room(home)"
+          :is-selected="selection.has(home.number)"
+          @select="selection.set([home], $event)"
+        />
         <th scope="row">
           <button type="button" class="flat" @click="$emit('open', home)">{{ t(room(home)) }}</button>
         </th>
@@ -110,7 +94,7 @@ const areSelected = (group: readonly Home[]): boolean => group.every(({ number }
           <span v-else lang="zh-CN">{{ home.name }}</span>
           <small v-if="home.marks.includes('away')" class="is-warn apart">{{ t(MARKS.away) }}</small>
         </td>
-        <td><span class="tag" :class="TONES[home.state]">{{ t(nameHomeState(home.state, context.summary)) }}</span></td>
+        <td><span class="tag" :class="TONES[home.state]">{{ t(STATES[home.state]) }}</span></td>
         <td class="minor soft details">{{ note && t(note) }}</td>
         <td class="action">
           <template v-if="home.action">
@@ -123,16 +107,11 @@ const areSelected = (group: readonly Home[]): boolean => group.every(({ number }
         </td>
       </tr>
       <tr v-for="flat in group.further" :key="flat.address.room" :class="{ chosen: selection.has(flat.number) }">
-        <td class="select">
-          <label>
-            <input
-              type="checkbox"
-              :aria-label="t(room(flat.address))"
-              :checked="selection.has(flat.number)"
-              @change="$emit('selectOwner', flat, !selection.has(flat.number))"
-            />
-          </label>
-        </td>
+        <SelectCell
+          :name="room(flat.address)"
+          :is-selected="selection.has(flat.number)"
+          @select="$emit('selectOwner', flat, $event)"
+        />
         <th scope="row" class="soft">{{ t(room(flat.address)) }}</th>
         <td colspan="4" class="soft">{{ t(sameOwner(flat.others.slice(0, 1).map(room))) }}</td>
       </tr>

@@ -37,14 +37,11 @@ const context = computed<ListContext | undefined>(() => {
 
   const roles = rolesIn(place.community.value);
   const isWorker = roles.some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role));
-  return {
-    path,
-    summary,
-    roles,
-    mayRecord:
-      isWorker && summary.participation !== 'conflict' && ['announced', 'open', 'closed'].includes(state.value),
-    mayPrint: roles.includes('teller') && ['announced', 'open'].includes(state.value),
-  };
+  const isImpartial = summary.participation !== 'conflict';
+  const mayRecord = isWorker && isImpartial && ['announced', 'open', 'closed'].includes(state.value);
+  const mayTick = mayRecord && summary.participation !== 'not_appointed' && summary.tick_stage === 'entering';
+  const mayPrint = isImpartial && roles.includes('teller') && ['announced', 'open'].includes(state.value);
+  return { path, summary, roles, mayRecord, mayTick, mayPrint };
 });
 
 const refresh = (): Promise<unknown> => Promise.all([overview.again(), loadWork()]);

@@ -36,7 +36,9 @@ const place = usePlace();
 const doorsUrl = `${location.origin}/doors`;
 
 const hasRole = (...wanted: readonly Role[]): boolean => wanted.some((role) => context.roles.includes(role));
-const mayExport = computed(() => hasRole('chair', 'member', 'supervisor', 'teller'));
+const isImpartial = computed(() => context.summary.participation !== 'conflict');
+const mayExport = computed(() => isImpartial.value && hasRole('chair', 'member', 'supervisor', 'teller'));
+const seesRegister = computed(() => isImpartial.value && hasRole('chair', 'member', 'supervisor', 'canvasser'));
 const mayDeliver = computed(() => context.mayRecord && !context.summary.paper_only);
 
 const issuer = useQuery(async () => {
@@ -118,7 +120,7 @@ async function savePhotoRule(): Promise<void> {
         <AppIcon :icon="Download" />{{ t(DESK_TEXTS.saveSheet) }}
       </button>
     </template>
-    <DropMenu v-if="context.mayRecord || hasRole('chair', 'member', 'supervisor', 'canvasser')" class="home-menu">
+    <DropMenu v-if="context.mayRecord || seesRegister" class="home-menu">
       <template #button>
         {{ t(MENU.more) }}<AppIcon :icon="ChevronDown" />
       </template>
@@ -133,7 +135,7 @@ async function savePhotoRule(): Promise<void> {
       >
         {{ t(MENU.tickList) }}
       </button>
-      <button v-if="hasRole('chair', 'member', 'supervisor', 'canvasser')" type="button" @click="printRegister">
+      <button v-if="seesRegister" type="button" @click="printRegister">
         {{ t(MENU.register) }}
       </button>
       <button

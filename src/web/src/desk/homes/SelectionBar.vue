@@ -2,6 +2,7 @@
 /** Prints ballots, records deliveries and marks homes as seen at a box, for the selection or for one row. */
 import { Printer } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
+import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -9,6 +10,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
 import { issueMissingPapers, readBallots, suggestBoxNames } from '../papers/issue.ts';
 import { describePages, PRINT_TEXTS } from '../papers/print-words.ts';
 import { splitNames } from '../papers/witnesses.ts';
@@ -34,9 +36,7 @@ const { path } = context;
 const toPrint = computed(() => (context.mayPrint ? selection.list().filter(canPrint) : []));
 const printJob = computed(() => takePrintJob(toPrint.value));
 const postalCount = computed(() => printJob.value.filter(isPostal).length);
-const toTick = computed(() =>
-  context.mayRecord && context.summary.tick_stage === 'entering' ? selection.list().filter(canTick) : [],
-);
+const toTick = computed(() => (context.mayTick ? selection.list().filter(canTick) : []));
 const toDeliver = computed(() =>
   context.mayRecord && !context.summary.paper_only ? selection.list().filter(canDeliver) : [],
 );
@@ -58,7 +58,9 @@ const knownBoxes = computed(() => printSetup.value?.boxNames ?? []);
 const boxNames = computed(() => [...new Set([...knownBoxes.value, ...splitNames(typedBoxes.value ?? '')])]);
 
 const { sending, problem, send } = useForm();
+const router = useRouter();
 const sheet = shallowRef<string>();
+let isHandOutNext = false;
 
 const print = (homes: readonly Home[]): Promise<void> =>
   send(async () => {
@@ -67,9 +69,18 @@ const print = (homes: readonly Home[]): Promise<void> =>
     sheet.value = await readBallots(path, { numbers });
 
     selection.set(homes, false);
+    const isLastJob = toPrint.value.length === 0 && context.summary.to_print.every((one) => numbers.includes(one));
+    // Ballots that were asked for are handed over one by one, from their rows.
+    isHandOutNext = isLastJob && homes.length > 1 && homes.some(({ state }) => state !== 'wants_paper');
+
     tell(BULK.printed(homes.length));
     emit('changed');
   });
+
+function closeSheet(): void {
+  sheet.value = undefined;
+  if (isHandOutNext) void router.push(linkTo('papers', path.community, path.poll));
+}
 
 const tick = (homes: readonly Home[]): Promise<void> =>
   send(async () => {
@@ -176,5 +187,5 @@ defineExpose({ act });
     @close="delivering = undefined"
     @done="finish(delivering)"
   />
-  <SheetView v-if="sheet" :html="sheet" :name="t(PRINT_TEXTS.ballots)" prints-at-once @close="sheet = undefined" />
+  <SheetView v-if="sheet" :html="sheet" :name="t(PRINT_TEXTS.ballots)" prints-at-once @close="closeSheet" />
 </template>

@@ -3,9 +3,10 @@
 import { computed } from 'vue';
 import { useRoute } from 'vue-router';
 import { count } from '../../base/figures.ts';
+import { STATES } from '../../doors/words.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import type { Filter, Home, Summary } from './homes.ts';
-import { MARKS, nameHomeState, TEXTS } from './words.ts';
+import { MARKS, TEXTS } from './words.ts';
 
 interface Choice {
   readonly name: Bilingual;
@@ -17,11 +18,7 @@ interface Choice {
 const { summary, filter } = defineProps<{ summary: Summary; filter: Filter }>();
 const route = useRoute();
 
-const byState = (state: Home['state']): Choice => ({
-  name: nameHomeState(state, summary),
-  homes: summary.states[state] ?? 0,
-  state,
-});
+const byState = (state: Home['state']): Choice => ({ name: STATES[state], homes: summary.states[state] ?? 0, state });
 const byMark = (mark: Home['marks'][number]): Choice => ({ name: MARKS[mark], homes: summary.marks[mark] ?? 0, mark });
 
 /** Owners who live elsewhere have their own checkbox, which combines with a state. */
@@ -44,7 +41,8 @@ const groups = computed(() => {
     ...(['in_review', 'wants_paper', 'photo_rejected', 'needs_call'] as const).map(byState),
     ...(['hindered', 'void_paper', 'requested', 'wished', 'undelivered'] as const).map(byMark),
   ];
-  const forOwners = (['waiting', 'delivered', 'registered', 'has_paper'] as const).map(byState);
+  // The state `waiting` is left out, because the mark `undelivered` lists the homes that need a delivery.
+  const forOwners = (['delivered', 'registered', 'has_paper'] as const).map(byState);
 
   const keepUsed = (choices: Choice[]): Choice[] => choices.filter((one) => one.homes > 0 || isCurrent(one));
   return [

@@ -5,6 +5,8 @@ import { mayOpen } from '../timeline/access.ts';
 import type { Home, ListContext } from './homes.ts';
 
 export function mayAct({ action }: Home, { roles, summary, mayRecord, mayPrint }: ListContext): boolean {
+  if (summary.participation === 'conflict') return false;
+
   switch (action) {
     case 'print_paper':
     case 'replace_paper':
@@ -15,7 +17,7 @@ export function mayAct({ action }: Home, { roles, summary, mayRecord, mayPrint }
     case 'review':
       return mayOpen('claims', roles);
     case 'call':
-      return summary.participation !== 'conflict';
+      return true;
     default:
       return mayRecord;
   }

@@ -1,15 +1,17 @@
 /** The actions that apply to several homes at once. */
 import { randomKey } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
+import { isDone } from '../../doors/homes.ts';
+import { groupByStair } from '../../doors/stairs.ts';
 import { api, read } from '../client.ts';
-import { groupByStairwell, type Home, type PollPath } from './homes.ts';
+import type { PollPath } from '../papers/papers.ts';
+import type { Home } from './homes.ts';
 
 /** The server's limits for one request. */
 const MAX_BALLOTS = 500;
 const MAX_DELIVERIES = 200;
 
-const isOutstanding = ({ state, is_owner_unknown: isUnknown }: Home): boolean =>
-  state !== 'took_part' && state !== 'seen_at_box' && !isUnknown;
+const isOutstanding = (home: Home): boolean => !isDone(home) && !home.is_owner_unknown;
 
 /** A replacement, or a postal ballot whose address is not approved, needs a word with the owner first. */
 export const canPrint = (home: Home): boolean =>
@@ -24,15 +26,16 @@ export const canDeliver = ({ delivery }: Home): boolean => delivery === 'waiting
 /** Returns the homes for one print job. A stairwell stays whole if it can, because it has one signature list. */
 export function takePrintJob(homes: readonly Home[]): Home[] {
   const job: Home[] = [];
-  for (const stairwell of groupByStairwell(homes)) {
-    if (job.length > 0 && job.length + stairwell.homes.length > MAX_BALLOTS) break;
-    job.push(...stairwell.homes);
+  for (const stairwell of groupByStair(homes)) {
+    if (job.length > 0 && job.length + stairwell.length > MAX_BALLOTS) break;
+    job.push(...stairwell);
   }
   return job.slice(0, MAX_BALLOTS);
 }
 
 export async function changeTicks(path: PollPath, homes: readonly Home[], change: 'tick' | 'untick'): Promise<void> {
-  for (const { building, stair, homes: neighbours } of groupByStairwell(homes)) {
+  for (const neighbours of groupByStair(homes)) {
+    const [{ building, stair }] = neighbours;
     const body = { building, stair, [change]: neighbours.map(({ number }) => number) };
     await api.POST('/api/v1/communities/{community}/polls/{poll}/ticks', { params: { path }, body });
   }

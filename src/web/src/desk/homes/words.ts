@@ -1,11 +1,12 @@
 import { count, people, room } from '../../base/figures.ts';
 import { withTitles } from '../../base/titles.ts';
+import { hasConflict } from '../../doors/homes.ts';
 import { OUTCOMES, STATES, TEXTS as DOOR_TEXTS } from '../../doors/words.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { day } from '../calendar.ts';
 import { REJECTIONS } from '../claims/decisions.ts';
 import { labelled, listed } from '../words.ts';
-import { hasConflict, isPostal, type Home, type Summary } from './homes.ts';
+import { isPostal, type Home } from './homes.ts';
 
 export const TEXTS = {
   heading: bilingual('各户', 'Homes'),
@@ -31,11 +32,10 @@ export const TEXTS = {
   selectAll: bilingual('全选', 'Select all'),
   flat: bilingual('房号', 'Flat'),
   owner: bilingual('业主', 'Owner'),
-  unknownOwner: bilingual('业主不详', 'Unknown owner'),
+  unknownOwner: DOOR_TEXTS.ownerUnknownTag,
   state: bilingual('情况', 'Status'),
   note: bilingual('说明', 'Details'),
   action: bilingual('下一步', 'Next action'),
-  conflict: bilingual('送达记录有出入', 'Conflicting visits'),
 };
 
 export const HIDDEN_PARTICIPATION = {
@@ -43,27 +43,23 @@ export const HIDDEN_PARTICIPATION = {
     '这次表决看不到哪一户参加了，投过票的也还在名单上。',
     'This poll does not show who has voted, so those homes are still listed.',
   ),
+  not_appointed: bilingual(
+    '您不是这次指定的人员，看不到哪一户参加了。',
+    'You are not appointed for this poll, so you cannot see who has voted.',
+  ),
   conflict: bilingual(
     '候选人、被提议罢免的委员和物业人员看不到哪一户参加了。',
     'Candidates, members facing recall and property staff cannot see who has voted.',
   ),
 };
 
-const NO_SLIP_YET = bilingual('还没送通知单', 'Slip not delivered');
-const NO_BALLOT = bilingual('还没送选票', 'Ballot not delivered');
-
-export function nameHomeState(state: Home['state'], { paper_only: isPaperOnly }: Summary): Bilingual {
-  if (state !== 'waiting') return STATES[state];
-  return isPaperOnly ? NO_BALLOT : NO_SLIP_YET;
-}
-
 export const MARKS: Readonly<Record<Home['marks'][number], Bilingual>> = {
   away: bilingual('在外地', 'Lives elsewhere'),
-  undelivered: bilingual('还没送到', 'Not reached'),
+  undelivered: STATES.waiting,
   requested: bilingual('手机上申请的', 'Asked online'),
   hindered: bilingual('要重新核验', 'Needs a new check'),
   void_paper: DOOR_TEXTS.voidPaperTag,
-  wished: bilingual('上门时提的', 'Asked at the door'),
+  wished: bilingual('向工作人员提的', 'Asked our staff'),
 };
 
 export const ACTIONS: Readonly<Record<NonNullable<Home['action']>, Bilingual>> = {
@@ -119,16 +115,13 @@ export function describeHome(home: Home): Bilingual | undefined {
   if (requests.length > 0)
     return labelled(MARKS.requested, listed(requests.flatMap(({ ways }) => ways.map((way) => REQUESTS[way]))));
   if (home.marks.includes('void_paper')) return MARKS.void_paper;
-  if (hasConflict(home)) return TEXTS.conflict;
+  if (hasConflict(home)) return DOOR_TEXTS.conflictTag;
   if (registration?.hindrance) return registration.hindrance;
   if (rejection && home.state === 'photo_rejected') return rejection.name;
   if (registration?.no_slip && home.state === 'needs_call') return NO_SLIP;
   if (visit && home.action) {
     const { zh, en } = day(visit.at);
-    return labelled(
-      bilingual(`${zh}${visit.visitor}上门`, `Visit by ${visit.visitor} on ${en}`),
-      OUTCOMES[visit.outcome],
-    );
+    return labelled(bilingual(`${zh}${visit.visitor}记`, `${visit.visitor}, ${en}`), OUTCOMES[visit.outcome]);
   }
   return home.other_flats.length > 0 ? sameOwner(home.other_flats.map(room)) : undefined;
 }
@@ -216,11 +209,10 @@ export const PHOTO_RULES = {
 
 export const DETAILS = {
   numbers: bilingual('名册上的电话', 'Numbers on the roll'),
-  noNumber: bilingual('名册上没有电话。', 'The roll has no phone number.'),
   toCheck: bilingual('去核对', 'Check the owner'),
   toFlat: bilingual('打开这一户', 'Open the flat'),
   outcome: bilingual('上门或联系的结果', 'Outcome of the visit or call'),
-  visits: bilingual('上门记录', 'Visits'),
+  visits: bilingual('上门和联系的记录', 'Visits and calls'),
   photo: bilingual('照片', 'Photo'),
   wrong: bilingual('这条记错了', 'Mark as wrong'),
   withdrawn: bilingual('这条记录已撤回', 'Visit withdrawn'),

@@ -8,9 +8,10 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
+import { isSameStair } from '../../doors/stairs.ts';
 import { t } from '../../i18n/index.ts';
 import { api, read } from '../client.ts';
-import { isSameStairwell, readAll } from '../homes/homes.ts';
+import { readAll } from '../homes/homes.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import SheetView from '../parts/SheetView.vue';
@@ -51,7 +52,7 @@ const undeliveredHomes = useQuery(async () => {
   if (!chosen) return [];
 
   const homes = await readAll(params.path, chosen.building ? { building: chosen.building } : {});
-  return homes.filter((home) => isSameStairwell(home, chosen) && home.delivery === 'waiting');
+  return homes.filter((home) => isSameStair(home, chosen) && home.delivery === 'waiting');
 });
 watch(chosenName, () => {
   chosenNumbers.value = [];

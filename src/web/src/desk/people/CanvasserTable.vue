@@ -146,6 +146,7 @@ async function withdraw(invitation: Invitation): Promise<void> {
   </ul>
   <form @submit.prevent="inviteAll">
     <h3>{{ t(TEXTS.addCanvassers) }}</h3>
+    <p>{{ t(TEXTS.noPropertyStaff) }}</p>
     <FormProblem :problem="problem" />
     <div v-for="(row, index) in rows" :key="row.id" class="canvasser-row">
       <TextField

@@ -83,6 +83,10 @@ export const TEXTS = {
   role: bilingual('邀请来做什么？', 'What will they do?'),
   where: bilingual('负责哪几栋？', 'Which buildings?'),
   whereExample: bilingual('比如 1-3、5', 'such as 1-3, 5'),
+  noPropertyStaff: bilingual(
+    '物业公司或投标单位的人不能做三长：三长看得到哪一户投了票。',
+    'Do not add anyone who works for the property company or a bidder, because canvassers see who has voted.',
+  ),
   whereMissing: bilingual('请写上负责的楼栋', 'Enter their buildings'),
   unknownBuildings: bilingual('名册里没有这些楼栋', 'Not on the roll'),
   addCanvassers: bilingual('添加三长', 'Add canvassers'),
@@ -124,8 +128,8 @@ export const TEXTS = {
 
   serving: bilingual('计票和上门人员', 'Tellers and canvassers'),
   servingWhy: bilingual(
-    '没有指定的计票人和三长，这次不能发放、收回、清点选票，也不能确认业主身份。这次还没有指定过三长时，有账号的三长都能送通知单；指定过以后，只有指定的人能送。计票人也一样。',
-    'Tellers and canvassers are appointed for each poll. Only those appointed can issue, receive or count paper ballots, or confirm owners’ identities. Any canvasser can deliver slips until one is appointed, and then only those appointed can. The same applies to tellers.',
+    '没有指定的计票人和三长，不能发放、收回、清点纸质选票，也看不到哪一户参加了。一位三长都没有指定时，有账号的三长都能送通知单；否则只有指定的人能送。计票人也一样。兼任其他身份的，那个身份能做的事照旧。',
+    'Only the tellers and canvassers who are appointed can issue, receive or count paper ballots, or see who has voted. While no canvasser is appointed, any canvasser can deliver slips, and the same applies to tellers. People keep what their other roles allow.',
   ),
   all: bilingual('全部指定', 'Appoint all'),
   few: bilingual(

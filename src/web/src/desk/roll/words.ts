@@ -63,7 +63,7 @@ export const LOSSES = [
 
 /** Labels for the states of a paper ballot. */
 export const PAPERS: Readonly<Partial<Record<PaperState, Bilingual>>> = {
-  issued: bilingual('给这户准备好了，还没有交给业主', 'Set aside for this owner, not handed over yet'),
+  issued: bilingual('给这户准备好了，还没有送出', 'Set aside for this owner, not sent out yet'),
   handed_over: bilingual('已登记发给业主', 'Recorded as handed out'),
   valid: bilingual('已经收回', 'Returned'),
   void: bilingual('已经作废', 'Void'),
@@ -235,7 +235,7 @@ export const FLAT_TEXTS = {
   paper: bilingual('纸质选票', 'Paper ballot'),
   noPaper: bilingual('还没有给过纸质选票。', 'This owner has no paper ballot.'),
   issue: bilingual('给一张纸质选票', 'Issue a paper ballot'),
-  handOver: bilingual('交给业主了', 'Handed over'),
+  handOver: bilingual('送到或寄出了', 'Delivered or posted'),
   serial: bilingual('编号', 'Serial'),
   people: bilingual('姓名和电话', 'Names and phone numbers'),
   names: bilingual('姓名', 'Names'),

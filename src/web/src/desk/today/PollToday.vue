@@ -40,7 +40,7 @@ async function readVisibleStairs(): Promise<Schema<'OfStair'>[]> {
   try {
     return (await readTurnout(communityWork.community, poll.poll)).stairs;
   } catch (reason) {
-    if (asRefused(reason).code === 'participation_hidden') return [];
+    if (['participation_hidden', 'not_serving'].includes(asRefused(reason).code)) return [];
     throw reason;
   }
 }

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Shows daily turnout, the shortfall and the stairwells to visit. The chair can send reminders or extend voting. */
 import { CalendarPlus, DoorOpen, Download, RefreshCw, Table2 } from 'lucide';
-import { computed, ref, shallowRef } from 'vue';
-import { useRoute } from 'vue-router';
+import { computed, ref, shallowRef, watch } from 'vue';
+import { useRoute, useRouter } from 'vue-router';
 import { area } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -13,7 +13,6 @@ import { useQuery } from '../../base/query.ts';
 import { hasSms, serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import ShareBars from '../../public/parts/ShareBars.vue';
-import { listSides } from '../../public/turnout/quorum.ts';
 import { deadline, moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { saveSheet } from '../file.ts';
@@ -27,7 +26,7 @@ import { DESK_TEXTS, nameStair } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import DayChart from './DayChart.vue';
 import { listDays } from './days.ts';
-import { findCertainty, includeBoxes } from './estimate.ts';
+import { includeBoxes, listStaffSides } from './estimate.ts';
 import ExtendDialog from './ExtendDialog.vue';
 import { rankStairs, subtract, withOutstandingVotes, type OpenStair } from './gap.ts';
 import RemindDialog from './RemindDialog.vue';
@@ -55,9 +54,11 @@ const turnoutQuery = useQuery(async () => {
   const closes = closeOf(progress.poll);
   const days = listDays(byDay.days, voting && closes ? lastDayBefore(closes) : undefined);
   const latest = byDay.days[byDay.days.length - 1];
-  const turnout = voting
-    ? includeBoxes(voting)
-    : { entitled: byDay.entitled, took_part: latest?.estimated ?? latest?.took_part ?? { people: 0, area: 0 } };
+  const turnout = voting ?? {
+    entitled: byDay.entitled,
+    took_part: latest?.took_part ?? { people: 0, area: 0 },
+    estimate,
+  };
 
   return {
     progress,
@@ -71,6 +72,13 @@ const turnoutQuery = useQuery(async () => {
     ...rankStairs(stairs, gap),
   };
 });
+
+// The list of homes shows the total to those who may not see the stairwells.
+const router = useRouter();
+watch(
+  () => turnoutQuery.problem?.code,
+  (code) => code === 'participation_hidden' && router.replace(linkTo('homes', community, poll)),
+);
 
 const context = usePlace();
 const roles = computed(() => rolesIn(context.community.value));
@@ -141,7 +149,7 @@ async function refresh(): Promise<void> {
             <span v-if="value.estimate?.ticked" class="tag">{{ t(ESTIMATE.label) }}</span>
             <p v-if="value.closes" class="end">{{ t(endsAt(deadline(value.closes))) }}</p>
           </header>
-          <ShareBars :sides="listSides(value.turnout, findCertainty(value))" />
+          <ShareBars :sides="listStaffSides(value.turnout)" />
           <p v-if="value.estimate" class="soft small">{{ t(describeBoxes(value.estimate)) }}</p>
           <p v-if="isOpen">
             <RouterLink class="button main" :to="linkTo('homes?state=open', community, poll)">
