@@ -50,6 +50,25 @@ fn a_recount_that_changes_a_seat_outdates_the_filing_and_the_meeting(server: &Se
     verify_record(&open);
 }
 
+fn documents_that_were_uploaded_together_become_outdated_together(server: &Server) {
+    let (open, _) = elect_after_recount(server, SWAPPED, |open| {
+        let chair = &open.poll.chair;
+        assert!(open.has_own_task(chair, "first_meeting"));
+
+        let path = format!("{}/documents/covenant,members", open.poll.path);
+        let scan = build_scan("joint", "first");
+        chair.request("POST", &path).raw("application/pdf", &scan).send().ok(201);
+        assert!(!open.has_own_task(chair, "first_meeting"));
+    });
+    let chair = &open.poll.chair;
+    assert!(open.has_own_task(chair, "first_meeting"));
+
+    let filing = chair.get(&format!("{}/filing", open.poll.path)).ok(200);
+    let checklist = filing["checklist"].as_array().unwrap();
+    assert!(checklist.iter().all(|line| line["missing"] == true), "{filing}");
+    assert_eq!(checklist.iter().filter(|line| line["outdated_files"] == 1).count(), 2);
+}
+
 fn documents_are_outdated_only_while_what_they_state_is_wrong(server: &Server) {
     let (open, [member, _]) = elect_after_recount(server, &NOMINEES[..5], meet_and_file);
     assert!(list_outdated(&open).is_empty(), "the recount confirmed the figures");
@@ -97,6 +116,7 @@ fn only_what_was_added_after_filing_can_be_removed(server: &Server) {
 }
 
 stories!(
+    documents_that_were_uploaded_together_become_outdated_together,
     only_what_was_added_after_filing_can_be_removed,
     a_recount_that_changes_a_seat_outdates_the_filing_and_the_meeting,
     documents_are_outdated_only_while_what_they_state_is_wrong,
