@@ -57,7 +57,6 @@ async function fillPoll(): Promise<RouteValues> {
     'p/:poll': stage.poll,
     'candidates/:nomination': await fetchFirstId(`${stage.path}/nominations`),
     'notices/:notice': notice,
-    'round/:notices': notice,
   };
 }
 

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows one notice, either as a draft to finalise or as a final notice to print, post and photograph. */
+/**
+ * Shows drafts to finalise, and final notices to print, post and photograph. Notices that are due together keep their
+ * own texts and digests, but are handled in one go.
+ */
 import { computed, ref } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -7,10 +10,10 @@ import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
-import { readTimeline } from '../timeline/progress.ts';
+import { readProgress } from '../timeline/progress.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import DetourPanel from './DetourPanel.vue';
 import { findMeetingNoticeDeadline } from './due.ts';
@@ -19,36 +22,44 @@ import './notices.css';
 import { explainReplaced, findCandidateListProblem } from './outdated.ts';
 import { mayPost } from './posting.ts';
 import RoundForm from './RoundForm.vue';
-import { TEXTS } from './words.ts';
+import { roundHeading, TEXTS } from './words.ts';
 
-const { community, poll, notice } = defineProps<{ community: string; poll: string; notice: string }>();
+const { community, poll, notice } = defineProps<{
+  community: string;
+  poll: string;
+  /** One ID, or several separated by commas. */
+  notice: string;
+}>();
 const path = { community, poll };
 const context = usePlace();
 const roles = computed(() => rolesIn(context.community.value));
 const canEdit = computed(() => isInGroup(context.community.value));
 
 const noticeQuery = useQuery(async () => {
-  const [versionedNotice, pollDetails] = await Promise.all([
+  const requests = notice.split(',').map((id) =>
     readVersion(
       api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-        params: { path: { ...path, notice } },
+        params: { path: { ...path, notice: id } },
       }),
     ),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
+  );
+  const [{ poll: pollDetails, timeline }, all] = await Promise.all([
+    readProgress(community, poll),
+    Promise.all(requests),
   ]);
-  if (isReplaced(versionedNotice.value, await loadCurrentDigests(pollDetails)))
-    return { versionedNotice, pollDetails, due: undefined, detour: explainReplaced(versionedNotice.value.kind) };
 
-  const isCurrentMeeting = versionedNotice.value.kind === 'meeting' && pollDetails.state === 'announced';
-  const isCurrentList = versionedNotice.value.kind === 'candidates' && pollDetails.state === 'candidates_published';
-  if (!isCurrentMeeting && !isCurrentList) return { versionedNotice, pollDetails, due: undefined, detour: undefined };
+  const single = all.length === 1 ? all[0]?.value : undefined;
+  const isCurrentList = single?.kind === 'candidates' && pollDetails.state === 'candidates_published';
+  let detour = isCurrentList ? findCandidateListProblem(timeline) : undefined;
+  if (single && isReplaced(single, await loadCurrentDigests(pollDetails))) detour = explainReplaced(single.kind);
 
-  const timeline = await readTimeline(path);
   return {
-    versionedNotice,
     pollDetails,
+    heading: single ? nameKind(single.kind, single.delivery) : roundHeading(all.length),
+    detour,
     due: findMeetingNoticeDeadline(pollDetails, timeline),
-    detour: findCandidateListProblem(timeline),
+    drafts: all.filter(({ value }) => !value.digest),
+    finals: all.map(({ value }) => value).filter(({ digest }) => digest),
   };
 });
 
@@ -62,45 +73,44 @@ async function reload(): Promise<void> {
 
 <template>
   <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ t(TEXTS.back) }}</RouterLink></p>
-  <AskedPart v-slot="{ value: { versionedNotice, pollDetails, due, detour } }" :asked="noticeQuery">
-    <h1>{{ t(nameKind(versionedNotice.value.kind, versionedNotice.value.delivery)) }}</h1>
+  <AskedPart v-slot="{ value: { pollDetails, heading, detour, due, drafts, finals } }" :asked="noticeQuery">
+    <h1>{{ t(heading) }}</h1>
     <template v-if="detour">
       <DetourPanel :community="community" :poll="poll" :detour="detour" />
-      <FoldPart v-if="versionedNotice.value.digest" :title="t(TEXTS.record)">
-        <PostingPart
-          :community="community"
-          :poll="pollDetails"
-          :notices="[versionedNotice.value]"
-          :due="due"
-          :can-edit="false"
-          :can-post="false"
-        />
+      <FoldPart v-if="finals.length > 0" :title="t(TEXTS.record)">
+        <PostingPart :community="community" :poll="pollDetails" :notices="finals" :can-edit="false" :can-post="false" />
       </FoldPart>
     </template>
-    <PostingPart
-      v-else-if="versionedNotice.value.digest"
-      :community="community"
-      :poll="pollDetails"
-      :notices="[versionedNotice.value]"
-      :due="due"
-      :prints-at-once="isJustFinalised"
-      :can-edit="canEdit"
-      :can-post="mayPost(roles)"
-      @changed="noticeQuery.again()"
-    />
-    <RoundForm
-      v-else-if="canEdit"
-      :poll="pollDetails"
-      :drafts="[versionedNotice]"
-      :can-finalise="roles.includes('chair')"
-      :reload="reload"
-      @finalised="isJustFinalised = true"
-    />
-    <NoticeText
-      v-else
-      :kind="versionedNotice.value.kind"
-      :parts="versionedNotice.value.parts"
-      :relayed-by="versionedNotice.value.relayed_by"
-    />
+    <template v-else>
+      <RoundForm
+        v-if="canEdit && drafts.length > 0"
+        :poll="pollDetails"
+        :drafts="drafts"
+        :can-finalise="roles.includes('chair')"
+        :reload="reload"
+        @finalised="isJustFinalised = true"
+      />
+      <template v-else>
+        <NoticeText
+          v-for="{ value } in drafts"
+          :key="value.id"
+          :kind="value.kind"
+          :parts="value.parts"
+          :relayed-by="value.relayed_by"
+        />
+      </template>
+      <PostingPart
+        v-if="finals.length > 0"
+        :key="finals.length"
+        :community="community"
+        :poll="pollDetails"
+        :notices="finals"
+        :due="due"
+        :prints-at-once="isJustFinalised"
+        :can-edit="canEdit"
+        :can-post="mayPost(roles)"
+        @changed="noticeQuery.again()"
+      />
+    </template>
   </AskedPart>
 </template>

@@ -77,12 +77,11 @@ const redirectQuery = useQuery(async () => {
     if (id) ids.push(id);
   }
 
-  const screen = `${ids.length > 1 ? 'notices/round' : 'notices'}/${ids.join(',')}`;
   if (router.currentRoute.value.path !== initialPath) return;
 
   // Navigating clears the confirmation of the step that led here.
   const confirmation = told.value;
-  await router.replace(linkTo(screen, community, poll));
+  await router.replace(linkTo(`notices/${ids.join()}`, community, poll));
   told.value = confirmation;
 });
 </script>

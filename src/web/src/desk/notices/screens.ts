@@ -19,13 +19,6 @@ export const SCREENS: readonly Screen[] = [
     load: () => import('./WriteScreen.vue'),
   },
   {
-    path: 'notices/round/:notices',
-    of: 'poll',
-    name: bilingual('公告', 'Notices'),
-    roles: ALL,
-    load: () => import('./RoundScreen.vue'),
-  },
-  {
     path: 'notices/:notice',
     of: 'poll',
     name: bilingual('公告', 'Notice'),
