@@ -42,7 +42,7 @@ it('the staff are addressed in written Chinese, by the glossary’s words', () =
   const saying = (words: RegExp): string[] => [...new Set(staff.filter(({ zh }) => words.test(zh)).map(({ name }) => name.split('/').slice(0, -1).join('/')))].sort();
   expect(saying(/不做了|凭什么|他说|已经做了|共[一二三四五六七八九]步|最晚开到|Enter/)).toEqual([]);
   // Only notices are made final, and only trustees handle the log's checkpoint.
-  expect(saying(/定稿/)).toEqual(['desk/notices', 'desk/timeline']);
+  expect(saying(/定稿/)).toEqual(['desk/notices']);
   expect(saying(/防改码/)).toEqual(['trustee']);
 });
 

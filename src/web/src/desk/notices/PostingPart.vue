@@ -75,7 +75,7 @@ function onPlaceDropped(): void {
 }
 
 const pageUrl = location.href;
-const lines = useTemplateRef('lines');
+const lines = useTemplateRef<{ place: string; upload: (photo?: File) => Promise<void> }[]>('lines');
 const isSendingBatch = ref(false);
 const batchNote = shallowRef<Bilingual>();
 
@@ -91,7 +91,7 @@ async function uploadBatch(event: Event): Promise<void> {
 
   isSendingBatch.value = true;
   for (const [index, place] of places.entries())
-    await lines.value?.find((line) => line?.place === place)?.upload(photos[index]);
+    await lines.value?.find((line) => line.place === place)?.upload(photos[index]);
   await onPostingRecorded();
   isSendingBatch.value = false;
 }
