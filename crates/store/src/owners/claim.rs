@@ -261,6 +261,11 @@ pub fn decide(
         == 1)
 }
 
+pub fn set_person(conn: &mut Connection, id: &ClaimId, person: &str) -> Result<()> {
+    diesel::update(claims::table.find(id)).set(claims::person.eq(person)).execute(conn)?;
+    Ok(())
+}
+
 /// Takes back the decision on a claim.
 pub fn reopen(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let change = (

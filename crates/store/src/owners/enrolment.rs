@@ -36,15 +36,8 @@ pub struct Enrolment {
     pub wrong_codes: i64,
     /// Set once the claim is decided, for as long as it has a photo.
     pub photo_erase_at: Option<Timestamp>,
-    /// Why it was rejected after it had changed the roll. The claim then stays confirmed.
+    /// Why it was rejected after it had changed the roll or opened a ballot. The claim then stays confirmed.
     pub late_rejection: Option<RejectionReason>,
-}
-
-impl Enrolment {
-    /// Whether a confirmed registration still has a photo that a reviewer could approve.
-    pub const fn has_reviewable_photo(&self) -> bool {
-        self.sent_at.is_some() && self.photo_erase_at.is_some()
-    }
 }
 
 pub fn get(conn: &mut Connection, id: &ClaimId) -> Result<Enrolment> {
@@ -152,9 +145,7 @@ pub fn list_unfinished(
             _ if is_rejected => false,
             _ if !is_confirmed => !is_sent,
             None => is_sent && row.way != Some(Way::Live),
-            Some(newest) => {
-                valid.count() > 0 || (newest.is_revoked_photo() && row.has_reviewable_photo())
-            }
+            Some(newest) => valid.count() > 0 || (is_sent && newest.is_revoked_photo()),
         };
         Some(Unfinished { created_at, is_confirmed, is_rejected, is_waiting })
     };

@@ -151,7 +151,9 @@ function describe(owner: HeldOwner, poll: Poll): Standing {
       : { title: CHECK_AGAIN, text: hindrance.advice, action: GET_CHECKED };
   }
 
-  if (stage === 'ended') return { ...STANDINGS.ended, text: describeEnd(owner.checks[0]) };
+  const [newest] = owner.checks;
+  if (stage === 'ended') return { ...STANDINGS.ended, text: describeEnd(newest) };
+  if (stage === 'in_review' && newest?.state === 'revoked') return { ...STANDINGS.returned, text: describeEnd(newest) };
   // An approval that does not cover this poll is of no use here.
   return stage === 'enrolled' ? UNREGISTERED : STANDINGS[stage];
 }

@@ -217,6 +217,10 @@ test('an absent owner votes after two live approvals, without a slip', async ({ 
   await expect(button(page, '打开我的选票')).toHaveCount(0);
 
   await voting.opens();
+  await page.goto(new URL(`${stage.page}#/vote`, page.url()).href);
+  await button(page, '打开我的选票').waitFor();
+  await expect(page.getByText('请拿出投票通知单')).toHaveCount(0);
+
   await phone.scan(toHome(stage));
   await button(page, '打开我的选票').waitFor();
   await inspect(page, '首次业主大会会议', 'home');

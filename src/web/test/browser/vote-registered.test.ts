@@ -182,14 +182,16 @@ test('explains a barred approval, a move and a revocation', async ({ browser, pr
     await page.getByText('确认码').waitFor();
   });
 
-  await test.step('names who revoked the approval, and leads to a new form', async () => {
-    await owners.approve(await owners.register(phone.request, 3, 'photo'));
+  await test.step('names who revoked the approval, and waits for another review', async () => {
+    const registration = await owners.register(phone.request, 3, 'photo');
+    await owners.approve(registration);
     const checks = `/api/v1/communities/${stage.community}/identity-checks`;
     const { items } = await stage.chair.ok<{ items: [{ check: { id: string } }] }>('GET', checks);
     await stage.chair.ok('POST', `${checks}/revoke`, { body: { check: items[0].check.id } });
 
     const page = await tryToVote(browser, phone, voting.slip(3));
     await page.getByText('王小明撤销了对您的核对').waitFor();
-    await expect(main(page)).toHaveAttribute('href', /\/new$/);
+    await owners.approve(registration, colleague);
+    await seeTitle(page, /是否修水泵/);
   });
 });

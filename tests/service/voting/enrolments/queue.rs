@@ -161,7 +161,7 @@ fn a_reviewer_can_take_back_her_rejection_of_a_live_check(server: &Server) {
     assert_eq!(absent.read_stage(), "needs_live_check");
 }
 
-fn a_photo_whose_approval_is_revoked_returns_to_a_colleague(server: &Server) {
+fn a_photo_whose_approval_is_revoked_returns_to_the_queue(server: &Server) {
     let vote = PhoneVote::new(server, 2);
     let PhoneVote { open, member, supervisor } = &vote;
     let registration = vote.enrol(&owner(0));
@@ -173,26 +173,10 @@ fn a_photo_whose_approval_is_revoked_returns_to_a_colleague(server: &Server) {
     let counts = server.get(&open.path("registrations")).ok(200);
     assert_eq!(counts, json!({ "approved": 0, "waiting": 1, "rejected": 0 }));
 
-    assert_eq!(vote.read_queue(member)["for_colleagues"]["count"], 1);
-    registration.approve(member).problem(403, "approval_revoked");
+    // The chair cannot use up the reviewers.
     registration.approve(supervisor).ok(200);
-    vote.scan(0, &registration).ok(200);
-}
-
-fn a_reviewer_may_approve_again_after_her_own_undo_or_a_new_photo(server: &Server) {
-    let vote = PhoneVote::new(server, 2);
-    let registration = vote.enrol(&owner(0));
-    let undo = json!({ "reason": "unreadable", "undo": true });
-    registration.decide(&vote.member, "reject", &undo).ok(200);
-    registration.approve(&vote.member).ok(200);
-
-    registration.decide(&vote.supervisor, "reject", &undo).ok(200);
-    registration.approve(&vote.member).problem(403, "approval_revoked");
-    assert_eq!(registration.read_stage(), "rejected");
-
-    server.wait(1);
-    registration.send_photo().ok(200);
-    registration.approve(&vote.member).ok(200);
+    vote.revoke_newest_approval(&open.poll.chair);
+    registration.approve(member).ok(200);
     vote.scan(0, &registration).ok(200);
 }
 
@@ -219,6 +203,7 @@ fn a_colleague_can_approve_a_rejected_photo_that_has_changed_the_roll(server: &S
     registration.decide(supervisor, "reject", &undo).ok(200);
     registration.withdraw().ok(204);
     assert_eq!(registration.read_stage(), "ended");
+    assert_eq!(server.get(&open.path("registrations")).ok(200)["rejected"], 0);
     registration.approve(supervisor).problem(409, "claim_decided");
 }
 
@@ -310,15 +295,22 @@ fn an_owner_who_was_only_put_on_the_roll_counts_as_waiting(server: &Server) {
     assert_eq!(counts, json!({ "approved": 0, "waiting": 1, "rejected": 0 }));
 }
 
-fn a_rejected_registration_that_has_opened_a_ballot_offers_no_retake(server: &Server) {
+fn a_rejected_photo_that_has_opened_a_ballot_can_be_approved_but_not_replaced(server: &Server) {
     let vote = PhoneVote::new(server, 2);
     let registration = vote.enrol(&owner(0));
     vote.scan(0, &registration).ok(200);
-    let undo = json!({ "reason": "unreadable", "undo": true });
+    let undo = json!({ "reason": "unreadable", "answer": "纸条是反的", "undo": true });
     registration.decide(&vote.supervisor, "reject", &undo).ok(200);
 
-    assert_eq!(registration.read()["enrolment"]["own"].get("code"), None);
-    assert_eq!(vote.read_queue(&vote.supervisor)["rejected"]["count"], 0);
+    let own = registration.read();
+    assert_eq!([&own["reason"], &own["answer"]], ["unreadable", "纸条是反的"]);
+    assert_eq!(own["enrolment"]["own"].get("code"), None);
+    registration.send_photo().problem(409, "claim_decided");
+    assert_eq!(vote.scan(0, &registration).status, 403);
+
+    assert_eq!(list_rooms(&vote.read_queue(&vote.member), "rejected"), ["101"]);
+    registration.approve(&vote.member).ok(200);
+    vote.scan(0, &registration).ok(200);
 }
 
 fn the_event_feed_reports_what_needs_review_and_each_decision(server: &Server) {
@@ -351,8 +343,7 @@ fn the_event_feed_reports_what_needs_review_and_each_decision(server: &Server) {
 }
 
 stories!(
-    a_photo_whose_approval_is_revoked_returns_to_a_colleague,
-    a_reviewer_may_approve_again_after_her_own_undo_or_a_new_photo,
+    a_photo_whose_approval_is_revoked_returns_to_the_queue,
     a_colleague_can_approve_a_rejected_photo_that_has_changed_the_roll,
     a_chair_is_not_asked_to_review_the_registrations_that_she_must_leave_to_members,
     a_reviewer_can_take_back_her_rejection_of_a_live_check,
@@ -365,6 +356,6 @@ stories!(
     the_public_counts_say_how_many_were_left_waiting_or_rejected,
     the_public_counts_follow_revoked_approvals,
     an_owner_who_was_only_put_on_the_roll_counts_as_waiting,
-    a_rejected_registration_that_has_opened_a_ballot_offers_no_retake,
+    a_rejected_photo_that_has_opened_a_ballot_can_be_approved_but_not_replaced,
     the_event_feed_reports_what_needs_review_and_each_decision,
 );

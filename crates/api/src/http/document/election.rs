@@ -115,7 +115,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("claims_look", &[], &[]),
     ("claims_confirm", &[], &[
         "claim_decided", "roll_contradicts", "title_document_missing", "photo_missing", "same_hand",
-        "chair_prints_slips", "reviewer_barred", "approval_revoked",
+        "chair_prints_slips", "reviewer_barred",
     ]),
     ("units_list", &[], &[]),
     ("units_correct", &[], &["stale", "roll_contradicts"]),

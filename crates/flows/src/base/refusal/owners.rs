@@ -207,14 +207,6 @@ refusal_table! {
             "This photo has been reviewed, so it is no longer shown"
         ]
     ),
-    ApprovalRevoked => (
-        403,
-        "approval_revoked",
-        [
-            "您对这张照片的核对已被同事撤销，要由别人重新核对",
-            "A colleague has revoked your approval of this photo, so somebody else must review it"
-        ]
-    ),
     ChairPrintsSlips => (
         403,
         "chair_prints_slips",

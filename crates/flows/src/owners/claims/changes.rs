@@ -86,7 +86,8 @@ pub(super) fn enter_queue(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
 pub(crate) fn change_way(ctx: &mut Context<'_>, claim: &Claim, way: Way) -> Result<()> {
     // A confirmed registration can go back to the photo that it has, but cannot get a new one.
     let needs_photo = way == Way::Photo && photo::find(ctx, &claim.id)?.is_none();
-    if claim.state != ClaimStatus::Confirmed || needs_photo {
+    let is_rejected = enrolment::get(ctx.conn, &claim.id)?.late_rejection.is_some();
+    if claim.state != ClaimStatus::Confirmed || needs_photo || is_rejected {
         lock_for_claimant(ctx, claim)?;
     }
     if claim.state == ClaimStatus::Rejected {
@@ -146,6 +147,7 @@ pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
 
     if has_opened_ballot || has_changed_roll(ctx, claim)? {
         enrolment::set_sent_at(ctx.conn, &claim.id, None)?;
+        enrolment::set_late_rejection(ctx.conn, &claim.id, None)?;
         let action = audit::Action::ClaimWithdrawn;
         return audit::record(ctx, &claim.community_id, None, action, &claim.id, &[]);
     }

@@ -6,6 +6,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_store::base::file::File;
 use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision, RejectionReason};
+use yepiao_store::owners::enrolment;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -130,6 +131,26 @@ pub(super) fn save_decision(
     files::set_expiry(ctx, Owner(Kind::Claim, &claim.id), decision.erase_at)
 }
 
+/// Rejects a registration that must stay confirmed, because it has changed the roll or opened a
+/// ballot. A colleague can still approve its photo, or the owner can register again.
+pub(crate) fn reject_late(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    claim: &Claim,
+    reason: &str,
+    answer: Option<&str>,
+) -> Result<Claim> {
+    let id = &claim.id;
+    let reason: RejectionReason = fields::parse_enum("reason", reason)?;
+    let person = PersonalData::unseal(ctx, claim)?.ok_or(Refusal::ClaimDecided)?;
+    let person = person.with_answer(answer)?.seal(ctx, id)?;
+    claim::set_person(ctx.conn, id, &person)?;
+    enrolment::set_late_rejection(ctx.conn, id, Some(reason))?;
+
+    events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
+    finish_rejection(ctx, access, id, reason)
+}
+
 /// Rejects a claim. `reason` is the name of a [`RejectionReason`]; `answer` is free text for the
 /// claimant.
 pub(crate) fn reject(
@@ -160,6 +181,15 @@ pub(crate) fn reject(
         erase_at: Some(ctx.now + RETENTION),
     };
     save_decision(ctx, &claim, &decision)?;
+    finish_rejection(ctx, access, id, reason)
+}
+
+fn finish_rejection(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ClaimId,
+    reason: RejectionReason,
+) -> Result<Claim> {
     identity_checks::end_by_claim(ctx, id, Some(&access.caller().account))?;
 
     audit::record_in_community(

@@ -85,7 +85,6 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
         applicants.into_iter().zip(hindrances)
     {
         let stage = standing.stage();
-        let hindrance = hindrance.or_else(|| standing.find_revocation(&access.caller().account));
         let can_add_to_roll =
             can_change_roll && !is_listed && standing.claim.state == ClaimStatus::Open;
         if let Some(refusal) = hindrance

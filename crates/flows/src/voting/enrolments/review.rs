@@ -6,7 +6,7 @@ use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::ids::{AccountId, ClaimId, CommunityId, FileId, IdentityCheckId, RollId};
-use yepiao_store::owners::claim::{self, Claim, ClaimStatus, RejectionReason};
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 use yepiao_store::voting::voter;
 use zeroize::Zeroizing;
@@ -17,7 +17,6 @@ use crate::accounts::committee::guards;
 use crate::accounts::events::{self, EventType};
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::TwoPeople;
-use crate::base::fields;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::claims::{self, ClaimDetails, RollChange, photo};
 use crate::owners::identity_checks::{self, NewCheck, RevocationScope};
@@ -133,15 +132,14 @@ fn is_listed(ctx: &mut Context<'_>, access: &CommunityAccess, claim: &Claim) -> 
 fn find_hindrance(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    standing: &Standing,
+    claim: &Claim,
 ) -> Result<Option<Refusal>> {
-    let Some(identity) = claims::find_identity(ctx, &standing.claim)? else {
+    let Some(identity) = claims::find_identity(ctx, claim)? else {
         return Ok(Some(Refusal::ClaimDecided));
     };
     let listed = find_listed_owner(ctx, access, &identity)?;
     let owner = listed.unwrap_or_else(|| identity.to_unlisted_owner(ctx, access.community()));
-    let hindrance = list_hindrances(ctx, access, &[&owner])?.pop().flatten();
-    Ok(hindrance.or_else(|| standing.find_revocation(&access.caller().account)))
+    Ok(list_hindrances(ctx, access, &[&owner])?.pop().flatten())
 }
 
 /// Returns why the caller may not see a registration's photo.
@@ -156,7 +154,7 @@ fn find_photo_refusal(
     if !matches!(standing.stage(), Stage::InReview | Stage::Rejected) {
         return Ok(Some(Refusal::PhotoNotInQueue));
     }
-    find_hindrance(ctx, access, standing)
+    find_hindrance(ctx, access, &standing.claim)
 }
 
 pub struct IdPhoto {
@@ -372,7 +370,7 @@ pub fn approve(
         return claims::get(ctx, access, id);
     }
 
-    match find_hindrance(ctx, access, &standing)? {
+    match list_hindrances(ctx, access, &[&owner])?.pop().flatten() {
         None => enrol_by_photo(ctx, access, id, &owner, answer)?,
         // The owner is on the roll now, and her photo stays in the queue for a colleague.
         Some(_) if change.is_some() => {}
@@ -450,7 +448,7 @@ pub(crate) fn approve_live(
 /// A reviewer's rejection.
 pub struct Rejection<'r> {
     pub version: i64,
-    /// The name of a [`RejectionReason`].
+    /// The name of a [`claim::RejectionReason`].
     pub reason: &'r str,
     pub answer: Option<&'r str>,
     /// Whether to take back a confirmation.
@@ -465,7 +463,7 @@ pub fn reject(
     rejection: &Rejection<'_>,
 ) -> Result<Claim> {
     let Rejection { version, reason, answer, undo } = *rejection;
-    let (standing, _) = lock_claim(ctx, access, id, version)?;
+    let (standing, has_photo) = lock_claim(ctx, access, id, version)?;
     let claim = &standing.claim;
     // A supervisor cannot change the roll, so her undo only ends the approvals.
     let undoes_roll_change = undo
@@ -476,7 +474,7 @@ pub fn reject(
     // Somebody who may not approve an owner must not be able to keep her from voting either.
     // Whoever handled her slip may still decide about the roll, until a colleague has approved her.
     if standing.enrolment.way.is_some()
-        && let Some(refusal) = find_hindrance(ctx, access, &standing)?
+        && let Some(refusal) = find_hindrance(ctx, access, claim)?
         && (standing.is_approved_by_other_than(&access.caller().account)
             || (!is_about_roll && is_listed(ctx, access, claim)?))
     {
@@ -490,16 +488,9 @@ pub fn reject(
     }
 
     if claim.state == ClaimStatus::Confirmed && (undo || standing.has_returned()) {
-        if claims::has_changed_roll(ctx, claim)? {
-            // The roll stays as it is. A colleague can still approve the photo, or the owner can
-            // register again as a listed owner.
-            let reason: RejectionReason = fields::parse_enum("reason", reason)?;
-            enrolment::set_late_rejection(ctx.conn, id, Some(reason))?;
-            identity_checks::end_by_claim(ctx, id, Some(&access.caller().account))?;
-            events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
-            let details = [("reason", reason.as_str().into())];
-            audit::record_in_community(ctx, access, Action::ClaimRejected, id, &details)?;
-            return claims::get(ctx, access, id);
+        let is_evidence = has_photo && !enrolment::list_opened_ballots(ctx.conn, &[id])?.is_empty();
+        if is_evidence || claims::has_changed_roll(ctx, claim)? {
+            return claims::reject_late(ctx, access, claim, reason, answer);
         }
         claims::reopen(ctx, id)?;
     }

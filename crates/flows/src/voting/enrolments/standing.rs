@@ -76,25 +76,17 @@ impl Standing {
     }
 
     /// One person can revoke an approval, even after photos have closed. So that she cannot keep the
-    /// owner from voting, a colleague may then approve the photo again.
+    /// owner from voting, the photo may then be approved again. That includes its first reviewer, or
+    /// a few revocations would use up all reviewers. Barring her would stop no fraud either, because
+    /// she could approve a new registration instead.
     fn has_lost_photo_approval(&self) -> bool {
         self.has_reviewable_photo()
             && self.checks.first().is_some_and(|check| check.row.is_revoked_photo())
     }
 
     fn has_reviewable_photo(&self) -> bool {
-        self.claim.state == ClaimStatus::Confirmed && self.enrolment.has_reviewable_photo()
-    }
-
-    /// Refuses a reviewer whose approval of this photo a colleague has revoked.
-    pub(super) fn find_revocation(&self, account: &AccountId) -> Option<Refusal> {
-        let is_overruled = self.checks.iter().map(|check| &check.row).any(|row| {
-            row.is_revoked_photo()
-                && row.witness_id == *account
-                && row.ended_by.as_ref() != Some(account)
-                && self.enrolment.sent_at.is_some_and(|sent_at| sent_at <= row.checked_at)
-        });
-        is_overruled.then_some(Refusal::ApprovalRevoked)
+        let Enrolment { sent_at, photo_erase_at, .. } = self.enrolment;
+        self.claim.state == ClaimStatus::Confirmed && sent_at.is_some() && photo_erase_at.is_some()
     }
 
     pub fn rejection(&self) -> Option<RejectionReason> {

@@ -21,6 +21,8 @@ const { details, mayChangeRoll } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 
 const reason = computed(() => listRejections(details).find(({ value }) => value === details.claim.reason)?.name);
+/** A rejected registration stays confirmed if it has changed the roll or opened a ballot. */
+const state = computed(() => (details.enrolment?.stage === 'rejected' ? 'rejected' : details.claim.state));
 const isWaiting = computed<boolean>(() => details.enrolment?.stage === 'needs_live_check');
 const canUndo = computed<boolean>(() => {
   const { enrolment, can_undo: hasChangedRoll } = details;
@@ -39,10 +41,10 @@ function finishUndoing(): void {
   <div>
     <p v-if="!isWaiting">
       <strong>
-        {{ t(details.enrolment?.stage === 'needs_photo' ? TEXTS.needsPhoto : STATES[details.claim.state]) }}
+        {{ t(details.enrolment?.stage === 'needs_photo' ? TEXTS.needsPhoto : STATES[state]) }}
       </strong>
       <template v-if="reason"> · {{ t(reason) }}</template>
-      <small v-if="details.claim.decided_at">
+      <small v-if="state === details.claim.state && details.claim.decided_at">
         {{ ' ' }}{{ t(moment(details.claim.decided_at)) }}
       </small>
     </p>

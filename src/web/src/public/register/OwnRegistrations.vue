@@ -24,6 +24,12 @@ const query = useQuery(async () => ((await listRegistrations(community)).length 
 const shown = computed(
   () => query.value?.held.filter(({ enrolment }) => query.value?.poll ?? enrolment.stage !== 'ended') ?? [],
 );
+
+const needsSlip = computed<boolean>(() => {
+  const registry = query.value;
+  return !registry || shown.value.length === 0 || shown.value.some((held) => !needsNoSlip(registry, held));
+});
+defineExpose({ needsSlip });
 </script>
 
 <template>

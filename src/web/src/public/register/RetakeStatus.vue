@@ -76,7 +76,7 @@ const liveWay = computed(() => (registration.enrolment.way === 'no_slip' ? 'no_s
           <br />
           <span class="text" lang="zh-CN">{{ claim.answer }}</span>
         </template>
-        <template v-if="claim.decided_at">
+        <template v-if="claim.state === 'rejected' && claim.decided_at">
           <br />{{ t(short(moment(claim.decided_at))) }}
         </template>
       </span>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Explains how to vote with the QR code on a slip, and lists the alternatives for owners without one. */
 import { ChevronRight, FileQuestion, Mail, MapPin, MessageSquareText, ScanLine } from 'lucide';
+import { useTemplateRef } from 'vue';
 import HelperPart from '../../base/HelperPart.vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -40,6 +41,7 @@ const ALTERNATIVES = [
   { screen: 'paper', icon: Mail, name: bilingual('用纸质选票', 'Vote on paper') },
 ].filter(({ screen }) => screen !== 'slip' || !poll.paper_only);
 const savedRequests = useQuery(() => loadSavedRequests(poll.id));
+const registrations = useTemplateRef<InstanceType<typeof OwnRegistrations>>('own');
 </script>
 
 <template>
@@ -50,9 +52,9 @@ const savedRequests = useQuery(() => loadSavedRequests(poll.id));
     :request="request"
     :is-paper-only="poll.paper_only === true"
   />
-  <OwnRegistrations v-if="poll.identity_checks !== undefined" :community="poll.community" />
+  <OwnRegistrations v-if="poll.identity_checks !== undefined" ref="own" :community="poll.community" />
   <p v-if="poll.paper_only" class="card">{{ t(ON_PAPER[poll.ballot ?? 'secret']) }}</p>
-  <section v-else class="card" aria-labelledby="scan">
+  <section v-else-if="registrations?.needsSlip !== false" class="card" aria-labelledby="scan">
     <div class="row lead">
       <span class="tile good"><AppIcon :icon="ScanLine" /></span>
       <h2 id="scan" class="grow">{{ t(TEXTS.scan) }}</h2>
