@@ -7049,8 +7049,8 @@ paths:
         in: path
         description: |-
           The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
-          signature list, or the `key`
-          of a checklist item.
+          signature list, or the `key` of a checklist item. For files that contain several of the
+          standard documents, join their keys with commas in the checklist's order: `minutes,summary`.
         required: true
         schema:
           type: string
@@ -7101,8 +7101,8 @@ paths:
         in: path
         description: |-
           The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
-          signature list, or the `key`
-          of a checklist item.
+          signature list, or the `key` of a checklist item. For files that contain several of the
+          standard documents, join their keys with commas in the checklist's order: `minutes,summary`.
         required: true
         schema:
           type: string
@@ -40999,6 +40999,13 @@ components:
           type: integer
           description: The number of uploaded files that are not outdated. Always 0 outside the checklist.
           minimum: 0
+        folders:
+          type: array
+          items:
+            type: string
+          description: |-
+            The folders that hold the document: first its own, then any joint ones. Missing outside the
+            checklist.
         key:
           type: string
         missing:
@@ -41819,6 +41826,7 @@ components:
       - to_print
       - unreachable
       - shared_flats
+      - shared_done
       properties:
         marks:
           type: object
@@ -41838,6 +41846,12 @@ components:
           $ref: "#/components/schemas/ParticipationShown"
         photo_rule:
           $ref: "#/components/schemas/PhotoRule"
+        shared_done:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: The numbers of those owners who have taken part or were seen at a box.
         shared_flats:
           type: array
           items:
@@ -50072,6 +50086,7 @@ components:
       - shown
       - not_announced
       - conflict
+      - not_appointed
     PeriodShown:
       type: object
       description: A legal period that has begun.
@@ -51440,6 +51455,22 @@ components:
       - hangs
       - gone
       - taken_down
+    PreviewedNotice:
+      type: object
+      description: A notice as it would be drafted after a step.
+      required:
+      - kind
+      - parts
+      properties:
+        kind:
+          $ref: "#/components/schemas/NoticeKind"
+        parts:
+          type: array
+          items:
+            $ref: "#/components/schemas/Text"
+        relayed_by:
+          $ref: "#/components/schemas/Enterer"
+          description: Present if the notice would be marked as entered on behalf of another organisation (代录).
     Problem:
       type: object
       description: The body of every error response (RFC 9457).
@@ -53712,6 +53743,9 @@ components:
         is_first:
           type: boolean
           description: Whether the poll is convened by the preparatory group.
+        is_own_recall:
+          type: boolean
+          description: Whether the poll proposes to recall the caller, who can then only view it.
         note:
           $ref: "#/components/schemas/Words"
           description: A one-line description of what the poll is waiting for.
@@ -54981,9 +55015,16 @@ components:
       - state
       - kind
       - notice
+      - companions
+      - places
       - warnings
       - plan
       properties:
+        companions:
+          type: array
+          items:
+            $ref: "#/components/schemas/PreviewedNotice"
+          description: The other notices that are posted together with it.
         disclosure:
           $ref: "#/components/schemas/ResultDisclosure"
           description: Present for the step `publish_result`.
@@ -54995,6 +55036,11 @@ components:
           items:
             $ref: "#/components/schemas/Text"
           description: The notice as it would be drafted after the step.
+        places:
+          type: array
+          items:
+            type: string
+          description: Where the notices would be posted.
         plan:
           type: array
           items:

@@ -13991,6 +13991,11 @@ export interface components {
             en: string;
             /** @description The number of uploaded files that are not outdated. Always 0 outside the checklist. */
             files: number;
+            /**
+             * @description The folders that hold the document: first its own, then any joint ones. Missing outside the
+             *     checklist.
+             */
+            folders?: string[];
             key: string;
             missing: boolean;
             /** @description The number of files that describe an earlier result. Missing if there are none. */
@@ -14393,6 +14398,8 @@ export interface components {
             paper_only: boolean;
             participation: components["schemas"]["ParticipationShown"];
             photo_rule: components["schemas"]["PhotoRule"];
+            /** @description The numbers of those owners who have taken part or were seen at a box. */
+            shared_done: number[];
             /** @description The flats of owners who have several. */
             shared_flats: components["schemas"]["VoterFlat"][];
             stairs: components["schemas"]["HomesStair"][];
@@ -18784,7 +18791,7 @@ export interface components {
          * @description What the list of homes shows to this caller.
          * @enum {string}
          */
-        ParticipationShown: "shown" | "not_announced" | "conflict";
+        ParticipationShown: "shown" | "not_announced" | "conflict" | "not_appointed";
         /** @description A legal period that has begun. */
         PeriodShown: {
             began: components["schemas"]["DateTime"];
@@ -19598,6 +19605,13 @@ export interface components {
         };
         /** @enum {string} */
         PostingSeen: "hangs" | "gone" | "taken_down";
+        /** @description A notice as it would be drafted after a step. */
+        PreviewedNotice: {
+            kind: components["schemas"]["NoticeKind"];
+            parts: components["schemas"]["Text"][];
+            /** @description Present if the notice would be marked as entered on behalf of another organisation (代录). */
+            relayed_by?: components["schemas"]["Enterer"];
+        };
         /** @description The body of every error response (RFC 9457). */
         Problem: {
             /** @description A stable, machine-readable error code. */
@@ -20818,6 +20832,8 @@ export interface components {
             is_election: boolean;
             /** @description Whether the poll is convened by the preparatory group. */
             is_first: boolean;
+            /** @description Whether the poll proposes to recall the caller, who can then only view it. */
+            is_own_recall?: boolean;
             /** @description A one-line description of what the poll is waiting for. */
             note: components["schemas"]["Words"];
             /** @description The id of the petition that led to the poll. */
@@ -21546,12 +21562,16 @@ export interface components {
         StepAction: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
         /** @description The result that a step would have. */
         StepPreview: {
+            /** @description The other notices that are posted together with it. */
+            companions: components["schemas"]["PreviewedNotice"][];
             /** @description Present for the step `publish_result`. */
             disclosure?: components["schemas"]["ResultDisclosure"];
             /** @description The kind of notice that is posted after the step. */
             kind: components["schemas"]["NoticeKind"];
             /** @description The notice as it would be drafted after the step. */
             notice: components["schemas"]["Text"][];
+            /** @description Where the notices would be posted. */
+            places: string[];
             /** @description The poll's schedule after the step. */
             plan: components["schemas"]["PlanStage"][];
             /** @description Present if the notice would be marked as entered on behalf of another organisation (代录). */
@@ -27844,8 +27864,8 @@ export interface operations {
                 poll: string;
                 /**
                  * @description The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
-                 *     signature list, or the `key`
-                 *     of a checklist item.
+                 *     signature list, or the `key` of a checklist item. For files that contain several of the
+                 *     standard documents, join their keys with commas in the checklist's order: `minutes,summary`.
                  */
                 folder: string;
             };
@@ -27883,8 +27903,8 @@ export interface operations {
                 poll: string;
                 /**
                  * @description The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
-                 *     signature list, or the `key`
-                 *     of a checklist item.
+                 *     signature list, or the `key` of a checklist item. For files that contain several of the
+                 *     standard documents, join their keys with commas in the checklist's order: `minutes,summary`.
                  */
                 folder: string;
             };
