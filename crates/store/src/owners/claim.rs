@@ -262,7 +262,8 @@ pub fn decide(
 }
 
 pub fn set_person(conn: &mut Connection, id: &ClaimId, person: &str) -> Result<()> {
-    diesel::update(claims::table.find(id)).set(claims::person.eq(person)).execute(conn)?;
+    let change = (claims::person.eq(person), claims::version.eq(plus_one(claims::version)));
+    diesel::update(claims::table.find(id)).set(change).execute(conn)?;
     Ok(())
 }
 

@@ -36,7 +36,7 @@ pub struct Enrolment {
     pub wrong_codes: i64,
     /// Set once the claim is decided, for as long as it has a photo.
     pub photo_erase_at: Option<Timestamp>,
-    /// Why it was rejected after it had changed the roll or opened a ballot. The claim then stays confirmed.
+    /// Why it was rejected after it had changed the roll. The claim then stays confirmed.
     pub late_rejection: Option<RejectionReason>,
 }
 
@@ -56,13 +56,14 @@ pub fn list_with_way(conn: &mut Connection, ids: &[&ClaimId]) -> Result<Vec<Enro
     Ok(found)
 }
 
-/// Lists the undecided claims, and the registrations that were decided after `since`.
+/// Lists the undecided claims, and the registrations that were decided after `since` or have a photo.
 pub fn list_recent(
     conn: &mut Connection,
     community: &CommunityId,
     since: Timestamp,
 ) -> Result<Vec<Enrolment>> {
-    let is_recent = enrolments::way.is_not_null().and(enrolments::decided_at.gt(since));
+    let is_alive = enrolments::decided_at.gt(since).or(enrolments::photo_erase_at.is_not_null());
+    let is_recent = enrolments::way.is_not_null().and(is_alive);
     let rows = enrolments::table
         .filter(enrolments::community_id.eq(community))
         .filter(enrolments::state.ne(ClaimStatus::Withdrawn))

@@ -186,17 +186,21 @@ fn a_colleague_can_approve_a_rejected_photo_that_has_changed_the_roll(server: &S
     let buyer = json!({ "unit": owner(0)["unit"], "name": "赵买家" });
     let registration = vote.register_with_photo(&buyer);
     registration.decide(&open.poll.chair, "confirm", &json!({ "becomes": "replaces" })).ok(200);
-    registration.reject(supervisor).ok(200);
+    let rejection = json!({ "reason": "unreadable", "answer": "纸条是反的" });
+    registration.decide(supervisor, "reject", &rejection).ok(200);
 
     let own = registration.read();
     assert_eq!([&own["enrolment"]["stage"], &own["reason"]], ["rejected", "unreadable"]);
+    assert_eq!(own["answer"], "纸条是反的");
+    assert_eq!(registration.look(member).ok(200)["claim"]["reason"], "unreadable");
     let counts = server.get(&open.path("registrations")).ok(200);
     assert_eq!(counts, json!({ "approved": 0, "waiting": 0, "rejected": 1 }));
     assert_eq!(list_rooms(&vote.read_queue(member), "rejected"), ["101"]);
 
     registration.approve(member).ok(200);
     let own = registration.read();
-    assert_eq!((text(&own["enrolment"]["stage"]), own["reason"].as_str()), ("enrolled", None));
+    assert_eq!(own["enrolment"]["stage"], "enrolled");
+    assert_eq!([own["reason"].as_str(), own["answer"].as_str()], [None; 2]);
 
     // Once she has withdrawn, nobody can bring it back.
     let undo = json!({ "reason": "unreadable", "undo": true });
@@ -311,6 +315,12 @@ fn a_rejected_photo_that_has_opened_a_ballot_can_be_approved_but_not_replaced(se
     assert_eq!(list_rooms(&vote.read_queue(&vote.member), "rejected"), ["101"]);
     registration.approve(&vote.member).ok(200);
     vote.scan(0, &registration).ok(200);
+
+    // After a withdrawal, the photo is only evidence.
+    registration.decide(&vote.supervisor, "reject", &undo).ok(200);
+    registration.withdraw().ok(204);
+    assert_eq!(vote.read_queue(&vote.member)["rejected"]["count"], 0);
+    registration.approve(&vote.member).problem(409, "claim_decided");
 }
 
 fn the_event_feed_reports_what_needs_review_and_each_decision(server: &Server) {

@@ -42,12 +42,17 @@ fn check_pending_bytes(ctx: &mut Context<'_>, claim: &Claim, new_bytes: usize) -
     Ok(())
 }
 
-/// Whether this is a rejected registration, which its owner can complete and staff can approve. One
-/// that has opened a ballot is evidence, and stays as it is.
-pub fn can_reopen(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
+/// Whether this is a rejected registration that staff can still approve.
+pub(crate) fn can_overrule(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
     Ok(claim.state == ClaimStatus::Rejected
         && PersonalData::unseal(ctx, claim)?.is_some()
-        && enrolment::get(ctx.conn, &claim.id)?.way.is_some()
+        && enrolment::get(ctx.conn, &claim.id)?.way.is_some())
+}
+
+/// Whether the owner can complete a rejected registration. One that has opened a ballot is evidence,
+/// and stays as it is.
+pub fn can_reopen(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
+    Ok(can_overrule(ctx, claim)?
         && enrolment::list_opened_ballots(ctx.conn, &[&claim.id])?.is_empty())
 }
 

@@ -23,7 +23,7 @@ mod undo;
 pub use approval::Approval;
 pub(crate) use approval::find_approval_at;
 pub use changes::{add_document, can_reopen, check_accepts_document, remove_document, withdraw};
-pub(crate) use changes::{change_way, discard_abandoned, has_changed_roll, reopen};
+pub(crate) use changes::{can_overrule, change_way, discard_abandoned, has_changed_roll, reopen};
 pub use confirm::{DocumentData, RollChange};
 pub(crate) use confirm::{confirm, confirm_listed};
 pub(crate) use late::{LateClaim, raise_objection};
@@ -33,7 +33,7 @@ pub use own::{
 };
 pub(crate) use own::{PHONE_CHANGE_DUE, find_earliest_due_day};
 pub use review::{ClaimDetails, claimant_name, page};
-pub(crate) use review::{address, get, get_details, get_file, reject, reject_late};
+pub(crate) use review::{address, get, get_details, get_file, reject, reject_late, save_late_decision};
 use serde::{Deserialize, Serialize};
 pub(crate) use undo::undo;
 use yepiao_assembly::roll_import::typed;

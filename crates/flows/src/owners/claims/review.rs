@@ -131,8 +131,21 @@ pub(super) fn save_decision(
     files::set_expiry(ctx, Owner(Kind::Claim, &claim.id), decision.erase_at)
 }
 
-/// Rejects a registration that must stay confirmed, because it has changed the roll or opened a
-/// ballot. A colleague can still approve its photo, or the owner can register again.
+/// Stores the rejection of a confirmed registration, or a colleague's approval after that.
+pub(crate) fn save_late_decision(
+    ctx: &mut Context<'_>,
+    claim: &Claim,
+    rejection: Option<RejectionReason>,
+    answer: Option<&str>,
+) -> Result<()> {
+    let person = PersonalData::unseal(ctx, claim)?.ok_or(Refusal::ClaimDecided)?;
+    let person = person.with_answer(answer)?.seal(ctx, &claim.id)?;
+    claim::set_person(ctx.conn, &claim.id, &person)?;
+    Ok(enrolment::set_late_rejection(ctx.conn, &claim.id, rejection)?)
+}
+
+/// Rejects a registration that stays confirmed, because it has changed the roll. A colleague can
+/// still approve its photo, or the owner can register again as a listed owner.
 pub(crate) fn reject_late(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -140,15 +153,10 @@ pub(crate) fn reject_late(
     reason: &str,
     answer: Option<&str>,
 ) -> Result<Claim> {
-    let id = &claim.id;
     let reason: RejectionReason = fields::parse_enum("reason", reason)?;
-    let person = PersonalData::unseal(ctx, claim)?.ok_or(Refusal::ClaimDecided)?;
-    let person = person.with_answer(answer)?.seal(ctx, id)?;
-    claim::set_person(ctx.conn, id, &person)?;
-    enrolment::set_late_rejection(ctx.conn, id, Some(reason))?;
-
-    events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
-    finish_rejection(ctx, access, id, reason)
+    save_late_decision(ctx, claim, Some(reason), answer)?;
+    events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(&claim.id));
+    finish_rejection(ctx, access, &claim.id, reason)
 }
 
 /// Rejects a claim. `reason` is the name of a [`RejectionReason`]; `answer` is free text for the

@@ -204,9 +204,10 @@ pub fn look(
     access: &CommunityAccess,
     id: &ClaimId,
 ) -> Result<(ClaimDetails, EnrolmentReview)> {
-    let details = claims::get_details(ctx, access, id)?;
+    let mut details = claims::get_details(ctx, access, id)?;
+    let standing = standing::load(ctx, &details.claim)?;
+    details.claim.reason = standing.rejection();
     let claim = &details.claim;
-    let standing = standing::load(ctx, claim)?;
     let photo = photo::find(ctx, id)?;
     let photo_refusal = find_photo_refusal(ctx, access, &standing)?;
     let shows_photo = photo.is_some() && photo_refusal.is_none();
@@ -330,7 +331,7 @@ pub fn approve(
     let claim = &standing.claim;
     let is_rejected_late =
         claim.state == ClaimStatus::Confirmed && standing.stage() == Stage::Rejected;
-    if claims::can_reopen(ctx, claim)? {
+    if claims::can_overrule(ctx, claim)? && !standing.is_withdrawn() {
         claims::reopen(ctx, id)?;
         if approval.change.is_none() && !has_photo {
             // She has sent no photo to approve, so this only takes back the rejection.
@@ -408,7 +409,9 @@ fn save_approval(
         return claims::confirm_listed(ctx, access, &claim, &owner.holder, answer);
     }
 
-    enrolment::set_late_rejection(ctx.conn, id, None)?;
+    if enrolment::get(ctx.conn, id)?.late_rejection.is_some() {
+        claims::save_late_decision(ctx, &claim, None, answer)?;
+    }
     if claim.decided_at != Some(ctx.now) {
         events::emit(ctx, access.community(), EventType::RegistrationDecided, None, Some(id));
     }
@@ -424,7 +427,7 @@ pub(crate) fn approve_live(
     owner: &Owner,
 ) -> Result<()> {
     let claim = claim::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
-    if claims::can_reopen(ctx, &claim)? {
+    if claims::can_overrule(ctx, &claim)? {
         claims::reopen(ctx, id)?;
     }
 
@@ -463,7 +466,7 @@ pub fn reject(
     rejection: &Rejection<'_>,
 ) -> Result<Claim> {
     let Rejection { version, reason, answer, undo } = *rejection;
-    let (standing, has_photo) = lock_claim(ctx, access, id, version)?;
+    let (standing, _) = lock_claim(ctx, access, id, version)?;
     let claim = &standing.claim;
     // A supervisor cannot change the roll, so her undo only ends the approvals.
     let undoes_roll_change = undo
@@ -488,8 +491,7 @@ pub fn reject(
     }
 
     if claim.state == ClaimStatus::Confirmed && (undo || standing.has_returned()) {
-        let is_evidence = has_photo && !enrolment::list_opened_ballots(ctx.conn, &[id])?.is_empty();
-        if is_evidence || claims::has_changed_roll(ctx, claim)? {
+        if claims::has_changed_roll(ctx, claim)? {
             return claims::reject_late(ctx, access, claim, reason, answer);
         }
         claims::reopen(ctx, id)?;

@@ -21,13 +21,15 @@ const { details, mayChangeRoll } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 
 const reason = computed(() => listRejections(details).find(({ value }) => value === details.claim.reason)?.name);
-/** A rejected registration stays confirmed if it has changed the roll or opened a ballot. */
+/** A rejected registration stays confirmed if it has changed the roll. */
 const state = computed(() => (details.enrolment?.stage === 'rejected' ? 'rejected' : details.claim.state));
 const isWaiting = computed<boolean>(() => details.enrolment?.stage === 'needs_live_check');
 const canUndo = computed<boolean>(() => {
   const { enrolment, can_undo: hasChangedRoll } = details;
   if (hasChangedRoll && mayChangeRoll) return true;
-  return enrolment?.stage === 'enrolled' || (isWaiting.value && !enrolment?.live_barred);
+  // A photo cannot be approved again once the flat has a new owner.
+  const isOutdated = enrolment?.stage === 'in_review' && state.value === 'confirmed' && !details.is_name_on_roll;
+  return isOutdated || enrolment?.stage === 'enrolled' || (isWaiting.value && !enrolment?.live_barred);
 });
 
 const isUndoing = ref(false);

@@ -25,11 +25,14 @@ const shown = computed(
   () => query.value?.held.filter(({ enrolment }) => query.value?.poll ?? enrolment.stage !== 'ended') ?? [],
 );
 
-const needsSlip = computed<boolean>(() => {
+/** Whether the buttons here open the ballots of all these owners in a poll. */
+function replacesSlip(poll: string): boolean {
   const registry = query.value;
-  return !registry || shown.value.length === 0 || shown.value.some((held) => !needsNoSlip(registry, held));
-});
-defineExpose({ needsSlip });
+  return (
+    registry?.poll?.id === poll && shown.value.length > 0 && shown.value.every((held) => needsNoSlip(registry, held))
+  );
+}
+defineExpose({ replacesSlip });
 </script>
 
 <template>

@@ -54,7 +54,7 @@ const registrations = useTemplateRef<InstanceType<typeof OwnRegistrations>>('own
   />
   <OwnRegistrations v-if="poll.identity_checks !== undefined" ref="own" :community="poll.community" />
   <p v-if="poll.paper_only" class="card">{{ t(ON_PAPER[poll.ballot ?? 'secret']) }}</p>
-  <section v-else-if="registrations?.needsSlip !== false" class="card" aria-labelledby="scan">
+  <section v-else-if="!registrations?.replacesSlip(poll.id)" class="card" aria-labelledby="scan">
     <div class="row lead">
       <span class="tile good"><AppIcon :icon="ScanLine" /></span>
       <h2 id="scan" class="grow">{{ t(TEXTS.scan) }}</h2>
