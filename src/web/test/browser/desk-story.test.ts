@@ -100,6 +100,8 @@ async function formGroup(browser: Browser, program: Program, places: readonly st
   await openTab(chair, '人员与分工');
   const first = await story.acceptInvitation(await story.invite(chair, /成员/), '李秀英', 'li.xy');
   const second = await story.acceptInvitation(await story.invite(chair, /成员/), '赵志强', 'zhao');
+  // She changes the locations before she finalises.
+  story.readsPreviews = false;
   return { story, chair, first, second, places, poster: places.length > 1 ? chair : first };
 }
 
@@ -116,7 +118,6 @@ async function importRoll({ story, chair }: Group, file: string | typeof SCAN): 
     await chair.getByText('都核对好了').waitFor();
     if (file === ROLL) await chair.getByText(/对业主的产权人部分相同/).waitFor();
     await chair.getByRole('button', { name: '采用这份名册' }).click();
-    await chair.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
     await chair.getByText(/业主名册第 1 版/).waitFor();
   });
   expect(await axeViolations(chair)).toEqual([]);
@@ -131,8 +132,7 @@ async function draftPoll(group: Group): Promise<Election> {
     await chair.getByLabel('电话').fill('0431-88880000');
     await chair.getByLabel(/^在哪里/).fill('社区服务站');
     await chair.getByRole('button', { name: '就用这份，新建' }).click();
-    await chair.getByRole('link', { name: '没有问题，去看下一步' }).click();
-    await chair.locator('.next-step').waitFor();
+    await chair.getByRole('link', { name: /^下一步/ }).waitFor();
   });
   return { ...group, stage: await story.findStage(chair, [first, second]) };
 }

@@ -8,24 +8,32 @@ import type { Schema } from '../../src/base/asked.ts';
 import { DAY } from '../../src/desk/local-time.ts';
 import { readCertificate, unzip } from './bundle.ts';
 import { readCodes } from './copier.ts';
-import { goTo } from './desk.ts';
 import { fileResult, setUpCommunity } from './first-election.ts';
 import { expect, SPRING, test } from './fixtures.ts';
-import { acceptForms, pressMain, sendForm, waitForStep } from './forms.ts';
+import { pressMain, sendForm, waitForStep } from './forms.ts';
 import { fillFlat } from './identity.ts';
-import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
-import type { Stage } from './stage.ts';
+import { enter, handOver, printPapers, type Paper } from './paper-count.ts';
+import {
+  announce,
+  countBox,
+  createPoll,
+  holdVote,
+  publishCandidates,
+  publishResult,
+  publishRoll,
+  STAFF,
+  startReviews,
+  type Election as TeamElection,
+} from './phone-election.ts';
 import { findLink, pressButton, printSheet, SCAN, Story } from './story.ts';
-import { decrypt, joinTeam, makeKeys, nameTeam, openTask, type KeyHolder } from './team.ts';
+import { decrypt, makeKeys, openTask, type KeyHolder } from './team.ts';
 import { expectVerified } from './verifiers.ts';
 import { main, seeTitle } from './voter.ts';
 
-const MAX_FIXED_ACTIONS = 180;
+const MAX_FIXED_ACTIONS = 160;
 const MAX_DAYS = 45;
 
 const ROLL = fileURLToPath(new URL('../../../../tests/data/rolls/without-ids.xlsx', import.meta.url));
-const BOARDS = ['1栋公告栏', '2栋公告栏'];
-const STAFF = { chair: '林红', first: '刘敏', second: '陈志远' };
 
 interface Owner {
   readonly flat: string;
@@ -53,8 +61,8 @@ const PAPER_STAIRWELLS = ['1栋1单元', '2栋1单元', '2栋2单元'];
 const UNKNOWN_FLATS = ['2-1-201', '2-2-202'];
 const SLIP_COUNT = 21;
 
-/** One scan and two typed lines for each ballot, a print job for each building and a photo for each stairwell. */
-const PAPER_ACTIONS = 3 * PAPER_FLATS.length + 2 * PAPER_STAIRWELLS.length;
+/** One scan and two typed lines for each ballot, two clicks to print them and a photo for each stairwell. */
+const PAPER_ACTIONS = 3 * PAPER_FLATS.length + 2 + PAPER_STAIRWELLS.length;
 /** The actions that grow with the community. Anything else counts as fixed. */
 const GROWING_ACTIONS = PAPER_ACTIONS + SLIP_COUNT + PHONE_VOTERS.length;
 
@@ -64,12 +72,7 @@ function toUnit(flat: string): { building: string; stair: string; room: string }
 }
 const spellFlat = (flat: string): string => flat.replace('-', '栋').replace('-', '单元');
 
-interface Election {
-  readonly story: Story;
-  readonly stage: Stage;
-  readonly chair: Page;
-  readonly first: Page;
-  readonly second: Page;
+interface Election extends TeamElection {
   /** The owners' phones, by flat. */
   readonly phones: Map<string, Page>;
 }
@@ -82,14 +85,6 @@ async function openOnPhone({ story, phones }: Election, flat: string, address: s
   await phone.goto(new URL(address, story.program.url).href);
   return phone;
 }
-
-async function findPlannedMorning({ stage }: Election, state: string): Promise<string> {
-  const { plan } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
-  return `${plan.find((planned) => planned.state === state)?.from}T09:00:00+08:00`;
-}
-
-const postNotices = ({ story, stage, chair }: Election): Promise<void> =>
-  story.postDueNotices(stage, chair, chair, BOARDS);
 
 async function importRoll(chair: Page): Promise<void> {
   await findLink(chair, 'roll/import').click();
@@ -106,8 +101,6 @@ async function importRoll(chair: Page): Promise<void> {
   }
 
   await pressButton(chair, '采用这份名册');
-  await chair.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
-  await chair.getByRole('link', { name: '下一步：核对同名业主' }).click();
   await chair.getByLabel('是同一个人', { exact: true }).check();
   await pressButton(chair, '保存核对结果');
   await chair.getByText('同名业主都核对好了').waitFor();
@@ -117,26 +110,8 @@ async function setUp(story: Story): Promise<Election> {
   const chair = await setUpCommunity(story, STAFF.chair);
   await importRoll(chair);
 
-  await goTo(chair, '今天');
-  await findLink(chair, 'polls/new').click();
-  await chair.getByLabel('电话').fill('0431-88880000');
-  await chair.getByLabel(/^在哪里/).fill('社区服务站');
-  await pressButton(chair, '就用这份，新建');
-  await chair.getByRole('link', { name: '没有问题，去看下一步' }).waitFor();
-  const stage = await story.findStage(chair, []);
-
-  const [firstLink = '', secondLink = ''] = await nameTeam(chair, [STAFF.first, STAFF.second]);
-  const first = await story.openInvitation(firstLink, 'liumin');
-  await joinTeam(first, 'liumin');
-  const second = await story.openInvitation(secondLink, 'chenzy');
-  await joinTeam(second, 'chenzy');
-
-  return { story, stage, chair, first, second, phones: new Map() };
-}
-
-async function publishRoll(election: Election): Promise<void> {
-  await election.story.takeStep(election.chair, '公布业主名册');
-  await postNotices(election);
+  await chair.getByRole('link', { name: /^下一步/ }).click();
+  return { ...(await createPoll(story, chair, ['1', '2'])), phones: new Map() };
 }
 
 async function register(election: Election, owner: Owner): Promise<void> {
@@ -176,33 +151,10 @@ async function confirmNewcomer(member: Page): Promise<void> {
   await member.getByText('都核对完了').waitFor();
 }
 
-async function publishCandidates(election: Election): Promise<void> {
-  const { story, chair, first, second } = election;
-  await story.skipTo(await findPlannedMorning(election, 'candidates_published'));
-  await story.reopenConsole(chair);
-  await chair.getByText('同事现在可以审查报名了').waitFor();
-  await story.reopenConsole(first);
-  await confirmNewcomer(first);
-
-  await story.reopenConsole(second);
-  for (const reviewer of [first, second]) {
-    await openTask(reviewer, 'candidates');
-    await acceptForms(reviewer, CANDIDATES.length);
-  }
-
-  await openTask(chair, 'candidates/publish');
-  await story.confirmStep(chair, '公布候选人', /^公布这/);
-  await postNotices(election);
-}
-
-async function announce(election: Election): Promise<void> {
-  const { story, chair, first, second } = election;
-  await story.skipTo(await findPlannedMorning(election, 'announced'));
-  await story.reopenConsole(chair);
-  await story.takeStep(chair, '发布会议公告');
-  await postNotices(election);
-
-  for (const colleague of [first, second]) await story.reopenConsole(colleague);
+async function chooseCandidates(election: Election): Promise<void> {
+  await startReviews(election);
+  await confirmNewcomer(election.first);
+  await publishCandidates(election, CANDIDATES.length);
 }
 
 function shareKeys({ chair, first, second }: Election, folder: string): Promise<KeyHolder[]> {
@@ -253,7 +205,7 @@ async function approvePhotos(election: Election): Promise<void> {
 }
 
 async function handOutPapers({ first }: Election): Promise<Paper[]> {
-  const printed = await printPapers(first, PAPER_STAIRWELLS);
+  const printed = await printPapers(first);
   await handOver(first, PAPER_STAIRWELLS);
   return printed.filter(({ label }) => PAPER_FLATS.some((flat) => label.includes(spellFlat(flat))));
 }
@@ -278,33 +230,10 @@ async function voteByPhone(phone: Page): Promise<void> {
 }
 
 async function vote(election: Election, links: Readonly<Record<string, string>>): Promise<void> {
-  const { story, stage } = election;
-  const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
-  await story.skipTo(meeting?.opens ?? '');
-  await stage.comesTo('open');
-
-  for (const [flat, link] of Object.entries(links)) await voteByPhone(await openOnPhone(election, flat, link));
-
-  await story.skipTo(meeting?.closes ?? '');
-  await stage.comesTo('closed');
-}
-
-async function countBox({ story, first, second }: Election, papers: readonly Paper[]): Promise<void> {
-  for (const teller of [first, second]) await story.reopenConsole(teller);
-  await emptyBox(
-    first,
-    second,
-    papers.map(({ serial }) => serial),
-  );
-  await countPapers(first, second, papers, ['12345', '1', '1']);
-}
-
-async function publishResult(election: Election): Promise<void> {
-  const { story, stage, chair } = election;
-  await stage.comesTo('counted');
-  await story.reopenConsole(chair);
-  await story.takeStep(chair, '公布结果');
-  await postNotices(election);
+  await holdVote(election, async () => {
+    for (const [flat, link] of Object.entries(links)) await voteByPhone(await openOnPhone(election, flat, link));
+  });
+  for (const teller of [election.first, election.second]) await election.story.reopenConsole(teller);
 }
 
 async function expectLawfulResult({ story, stage }: Election): Promise<void> {
@@ -330,7 +259,7 @@ async function expectLawfulResult({ story, stage }: Election): Promise<void> {
 
 test.use({ serveOptions: [...SPRING, '--test-without', 'sms'] });
 
-test('three people elect a committee without SMS, within 180 fixed actions and 45 days', { tag: '@core' }, async ({
+test('three people elect a committee without SMS, within 160 fixed actions and 45 days', { tag: '@core' }, async ({
   browser,
   program,
 }) => {
@@ -342,7 +271,7 @@ test('three people elect a committee without SMS, within 180 fixed actions and 4
   const election = await watch.measure('roll, agenda and team', () => setUp(story));
   await watch.measure('publishing the roll', () => publishRoll(election));
   await watch.measure('owners’ forms', () => sendForms(election));
-  await watch.measure('candidates', () => publishCandidates(election));
+  await watch.measure('candidates', () => chooseCandidates(election));
   await watch.measure('announcement', () => announce(election));
   const holders = await watch.measure('keys', () => shareKeys(election, folder));
   await election.chair.getByText('已经全部锁定').waitFor();
@@ -350,7 +279,7 @@ test('three people elect a committee without SMS, within 180 fixed actions and 4
   await watch.measure('registrations', () => approvePhotos(election));
   const papers = await watch.measure('paper ballots', () => handOutPapers(election));
   await watch.measure('voting', () => vote(election, links));
-  await watch.measure('paper count', () => countBox(election, papers));
+  await watch.measure('paper count', () => countBox(election, papers, '12345'));
   await watch.measure('decryption', () => decrypt(holders.slice(1)));
   await watch.measure('result', () => publishResult(election));
   await watch.measure('verification', () => expectLawfulResult(election));

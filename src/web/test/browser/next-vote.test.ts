@@ -156,7 +156,7 @@ test('after an election, the committee starts two more polls that run side by si
     await inspect(page, 'next-form');
     renewal = await create(page);
 
-    await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
+    await page.getByRole('link', { name: /下一步/ }).click();
     await button(page, /公布业主名册/).click();
     await confirmWarnings(page);
     await page.getByRole('dialog').getByText('湖光示范小区业主委员会', { exact: true }).waitFor();
@@ -213,7 +213,7 @@ test('after an election, the committee starts two more polls that run side by si
     fee = await create(page);
     await page.getByText(/还有标着“请填写”的地方.*还没有填：哪天起执行。/).waitFor();
     await page.getByRole('link', { name: '去把事项填完整' }).waitFor();
-    expect(await page.getByRole('link', { name: '没有问题，去看下一步' }).count()).toBe(0);
+    expect(await page.getByRole('link', { name: /下一步/ }).count()).toBe(0);
 
     await page.goto(`${program.url}/desk#/c/${fee.community}/p/${fee.poll}`);
     await page.locator('.next-step', { hasText: '写好表决事项' }).locator('a.main').click();
@@ -231,7 +231,7 @@ test('after an election, the committee starts two more polls that run side by si
 
     await fee.says({ ...HELPER, name: '筹备组值班' });
     await page.getByRole('link', { name: '返回表决事项' }).click();
-    await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
+    await page.getByRole('link', { name: /下一步/ }).click();
     await button(page, /公布业主名册/).click();
     await confirmWarnings(page);
     await page.getByRole('dialog').locator('.button.main').click();
@@ -243,10 +243,7 @@ test('after an election, the committee starts two more polls that run side by si
     await page.getByRole('listitem').filter({ hasText: '业主名册公示' }).first().waitFor();
     expect(await page.getByText('规约与议事规则草案').count()).toBe(0);
     await page.goBack();
-    await page.getByRole('link', { name: '修改文字' }).click();
-    await button(page, '写好了，定稿').click();
-    await page.getByRole('dialog').getByText('这次却不是筹备组召集').waitFor();
-    await page.getByRole('dialog').getByRole('button', { name: '关闭' }).click();
+    await page.getByText('这次却不是筹备组召集').waitFor();
     await goTo(page, '小区事务', '以往的表决');
     await page.getByRole('link', { name: '新建表决' }).click();
     await page.locator('.handover').waitFor();

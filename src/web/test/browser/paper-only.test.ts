@@ -65,7 +65,6 @@ async function importRoll(chair: Page): Promise<void> {
   await chair.getByText('都核对好了').waitFor();
 
   await pressButton(chair, '采用这份名册');
-  await chair.getByRole('dialog').getByRole('button', { name: '采用这份名册' }).click();
   await chair.getByText(/业主名册第 1 版/).waitFor();
 }
 
@@ -75,9 +74,6 @@ async function setUp(story: Story, city?: string): Promise<Election> {
   await recordLines(chair);
 
   await importRoll(chair);
-  await goTo(chair, '今天');
-
-  await findLink(chair, 'polls/new').click();
   await chair.getByLabel('电话').fill('0431-88880000');
   await chair.getByLabel(/^在哪里/).fill('社区服务站');
   await pressButton(chair, '就用这份，新建');
@@ -337,6 +333,7 @@ test('an envelope counts although voting never opened and its box was sealed lat
   await publishCandidates(election);
 
   // Nobody uploads a photo of the meeting notice.
+  story.readsPreviews = false;
   await waitForPlanned(election, 'announced');
   await story.takeStep(chair, '发布会议公告');
   const [paper] = await issuePapers(election);

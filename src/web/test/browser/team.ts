@@ -9,6 +9,8 @@ import { PASSWORD } from './program.ts';
 export interface TeamMember {
   readonly page: Page;
   readonly name: string;
+  /** The personal link of a trustee who has no account. */
+  readonly link?: string;
 }
 
 export interface KeyHolder extends TeamMember {
@@ -55,18 +57,26 @@ export async function readLink(card: Locator): Promise<string> {
   return (await invitation.getAttribute('href')) ?? readQrCode(invitation);
 }
 
-/** Names two new colleagues with every default, and returns their invitation links. */
-export async function nameTeam(chair: Page, names: readonly string[]): Promise<string[]> {
-  await openTask(chair, 'team');
+/** Names two new colleagues and any outside trustees with every default, and returns the invitation links. */
+export async function nameTeam(
+  chair: Page,
+  names: readonly string[],
+  trustees: readonly string[] = [],
+): Promise<string[]> {
+  if (chair.url().endsWith('/items')) await chair.getByRole('link', { name: '下一步：定下由哪三个人来办' }).click();
+  else await openTask(chair, 'team');
+
   await chair.getByRole('radio', { name: '街道/居委会' }).first().check();
   for (const [index, name] of names.entries()) await chair.getByLabel(`第 ${index + 1} 位同事的姓名`).fill(name);
+  for (const [index, name] of trustees.entries())
+    await chair.getByLabel(`保管人 ${index + 1}`, { exact: true }).fill(name);
   await chair.getByRole('button', { name: '就定这三个人' }).click();
 
   const links: string[] = [];
   for (const name of names) links.push(await readInvitation(chair, name));
 
-  await chair.getByRole('link', { name: '去看下一步' }).click();
-  await waitForHeading(chair, '今天要做的事');
+  await chair.getByRole('link', { name: /下一步/ }).click();
+  await chair.waitForURL(({ hash }) => !hash.endsWith('/team'));
   return links;
 }
 
@@ -83,11 +93,16 @@ export async function choosePassphrase(page: Page): Promise<void> {
   await page.getByLabel('再输一遍').fill(PASSPHRASE);
 }
 
+async function openTrusteePage({ page, link }: TeamMember): Promise<void> {
+  if (link) await page.goto(link);
+  else await openTask(page, 'team/key');
+}
+
 /** Makes one member's key, and stays on the trustee page. */
 export async function makeOwnKey(member: TeamMember, folder: string): Promise<KeyHolder> {
   const { page } = member;
   page.setDefaultTimeout(KEY_TIMEOUT_MS);
-  await openTask(page, 'team/key');
+  await openTrusteePage(member);
   await choosePassphrase(page);
 
   const keyFile = await download(page.getByRole('button', { name: '做我的钥匙' }), folder);
@@ -102,8 +117,10 @@ export async function scanScreen(page: Page, other: Page, button: string): Promi
   await page.getByRole('button', { name: button }).click();
 }
 
-async function returnToDesk(page: Page, heading: string): Promise<void> {
-  await waitForHeading(page, heading);
+async function returnToDesk({ page, link }: TeamMember): Promise<void> {
+  await waitForHeading(page, '钥匙做好了');
+  if (link) return;
+
   await page.getByRole('link', { name: '回工作台' }).click();
   await waitForHeading(page, '今天要做的事');
 }
@@ -115,7 +132,7 @@ export async function scanEachOther(holders: readonly TeamMember[]): Promise<voi
       await page.getByText(`扫${other.name}的屏幕`).waitFor({ state: 'detached' });
     }
   }
-  for (const { page } of holders) await returnToDesk(page, '钥匙做好了');
+  for (const holder of holders) await returnToDesk(holder);
 }
 
 /** Holds the key ceremony of an announced poll. */
@@ -128,9 +145,10 @@ export async function makeKeys(members: readonly TeamMember[], folder: string): 
 
 /** Signs and decrypts, with exactly as many holders as the count needs. */
 export async function decrypt(holders: readonly KeyHolder[]): Promise<void> {
-  for (const { page, keyFile } of holders) {
+  for (const holder of holders) {
+    const { page, keyFile } = holder;
     await lowerWorkFactor(keyFile);
-    await openTask(page, 'team/key');
+    await openTrusteePage(holder);
     await waitForHeading(page, '请打开您的钥匙');
     await page.getByLabel('选择钥匙文件').setInputFiles(keyFile);
     await page.getByLabel('口令', { exact: true }).fill(PASSPHRASE);
