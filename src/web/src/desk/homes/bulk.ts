@@ -4,8 +4,7 @@ import type { Schema } from '../../base/query.ts';
 import { isDone } from '../../doors/homes.ts';
 import { groupByStair } from '../../doors/stairs.ts';
 import { api, read } from '../client.ts';
-import type { PollPath } from '../papers/papers.ts';
-import type { Home } from './homes.ts';
+import type { Home, PollPath } from './homes.ts';
 
 /** The server's limits for one request. */
 const MAX_BALLOTS = 500;
