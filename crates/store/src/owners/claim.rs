@@ -267,6 +267,15 @@ pub fn set_person(conn: &mut Connection, id: &ClaimId, person: &str) -> Result<(
     Ok(())
 }
 
+/// Keeps the claim's data and its date of erasure.
+pub fn withdraw_if_rejected(conn: &mut Connection, id: &ClaimId) -> Result<()> {
+    let row = claims::table.find(id).filter(claims::state.eq(ClaimStatus::Rejected));
+    let change =
+        (claims::state.eq(ClaimStatus::Withdrawn), claims::reason.eq(None::<RejectionReason>));
+    diesel::update(row).set(change).execute(conn)?;
+    Ok(())
+}
+
 /// Takes back the decision on a claim.
 pub fn reopen(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let change = (

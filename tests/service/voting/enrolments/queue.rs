@@ -319,6 +319,8 @@ fn a_rejected_photo_that_has_opened_a_ballot_can_be_approved_but_not_replaced(se
     // After a withdrawal, the photo is only evidence.
     registration.decide(&vote.supervisor, "reject", &undo).ok(200);
     registration.withdraw().ok(204);
+    let enrolment = registration.read()["enrolment"].take();
+    assert_eq!([&enrolment["stage"], &enrolment["has_photo"]], [&json!("ended"), &json!(true)]);
     assert_eq!(vote.read_queue(&vote.member)["rejected"]["count"], 0);
     registration.approve(&vote.member).problem(409, "claim_decided");
 }

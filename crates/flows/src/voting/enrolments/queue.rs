@@ -67,7 +67,6 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Queue> {
                 let valid = standing.checks.iter().filter(|check| check.is_valid());
                 enrolled_flats.extend(valid.map(|check| check.owner.unit.clone()));
             }
-            Stage::Rejected if standing.is_withdrawn() => {}
             Stage::InReview | Stage::NeedsLiveCheck | Stage::Rejected => waiting.push(standing),
             Stage::NeedsPhoto | Stage::Ended => {}
         }

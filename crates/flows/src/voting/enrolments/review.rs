@@ -331,7 +331,7 @@ pub fn approve(
     let claim = &standing.claim;
     let is_rejected_late =
         claim.state == ClaimStatus::Confirmed && standing.stage() == Stage::Rejected;
-    if claims::can_overrule(ctx, claim)? && !standing.is_withdrawn() {
+    if claims::can_overrule(ctx, claim)? {
         claims::reopen(ctx, id)?;
         if approval.change.is_none() && !has_photo {
             // She has sent no photo to approve, so this only takes back the rejection.

@@ -89,11 +89,6 @@ impl Standing {
         self.claim.state == ClaimStatus::Confirmed && sent_at.is_some() && photo_erase_at.is_some()
     }
 
-    /// Whether the owner has withdrawn a decided registration whose photo is kept as evidence.
-    pub(super) const fn is_withdrawn(&self) -> bool {
-        self.enrolment.sent_at.is_none() && self.enrolment.photo_erase_at.is_some()
-    }
-
     pub fn rejection(&self) -> Option<RejectionReason> {
         self.claim.reason.or(self.enrolment.late_rejection)
     }

@@ -22,7 +22,7 @@ const emit = defineEmits<{ changed: [] }>();
 
 const reason = computed(() => listRejections(details).find(({ value }) => value === details.claim.reason)?.name);
 /** A rejected registration stays confirmed if it has changed the roll. */
-const state = computed(() => (details.enrolment?.stage === 'rejected' ? 'rejected' : details.claim.state));
+const state = computed(() => (details.claim.reason ? 'rejected' : details.claim.state));
 const isWaiting = computed<boolean>(() => details.enrolment?.stage === 'needs_live_check');
 const canUndo = computed<boolean>(() => {
   const { enrolment, can_undo: hasChangedRoll } = details;
