@@ -98,9 +98,9 @@ test('a team of three makes its keys, and two of them decrypt the tally', async 
     await choosePassphrase(page);
     const storageAtFailure = await page.evaluateHandle(() => {
       const storage: Record<string, string> = {};
-      window.Uint8Array = new Proxy(Uint8Array, {
+      window.Int32Array = new Proxy(Int32Array, {
         construct(target, args: [number]) {
-          if (typeof args[0] !== 'number' || args[0] < 2 ** 27) return new target(...args);
+          if (typeof args[0] !== 'number' || args[0] < 2 ** 25) return new target(...args);
           Object.assign(storage, sessionStorage);
           throw new RangeError('Array buffer allocation failed');
         },
