@@ -68,7 +68,7 @@ test('a problem that blocks publishing the roll links to the screen that resolve
   await chair.change('PUT', `${poll}/contact`, HELPER, poll);
   await page.reload();
   await page.getByRole('button', { name: '公布业主名册' }).click();
-  await page.getByRole('dialog').getByText('受理人：王书记；地点：社区服务站；电话：0431-88880000').waitFor();
+  await page.getByRole('dialog').getByText('受理人：王书记；地点：社区服务站；电话：0431-88880000').first().waitFor();
   expect(complaints).toEqual([]);
   await close();
 });
