@@ -1528,7 +1528,7 @@ paths:
         "403":
           description: |-
             - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
-            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague
             - [`chair_prints_slips`](/problems/chair_prints_slips): The chair prints the slips, so owners whom the chair approves could not vote. Ask a member or a supervisor
             - [`reviewer_barred`](/problems/reviewer_barred): You have a conflict of interest in this poll, so you cannot approve owners. Ask a colleague
           headers:
@@ -6290,7 +6290,7 @@ paths:
             - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
-            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague
             - [`witness_password_reset`](/problems/witness_password_reset): You cannot check this owner's identity, because your account is connected by a password reset to someone who handled their slip. Ask a colleague. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
             - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
           headers:
@@ -6425,7 +6425,7 @@ paths:
             - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
-            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague
             - [`witness_password_reset`](/problems/witness_password_reset): You cannot check this owner's identity, because your account is connected by a password reset to someone who handled their slip. Ask a colleague. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
             - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
           headers:
@@ -19746,7 +19746,7 @@ paths:
             - [`roll_file_password`](/problems/roll_file_password): The workbook is protected by a password. Open it, remove the password and save it again
             - [`roll_file_xls`](/problems/roll_file_xls): This .xls is damaged or older than Excel 97. Open it and save it as .xlsx
             - [`roll_file_other_workbook`](/problems/roll_file_other_workbook): This file format is not supported (.xlsb, .ods, XML or a complex web page). Open it in Excel or WPS and save it as .xlsx
-            - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
+            - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a PDF or a picture, copy or type it into Excel or WPS and save it as .xlsx
             - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged. Open it and save it again
             - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat and area, as in the template
             - [`roll_file_masked`](/problems/roll_file_masked): The names in this file are masked (王**), so it cannot be imported. Lists exported from Yepiao are only for reading. Import the original file with the full names, or correct single flats on the roll

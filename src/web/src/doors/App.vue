@@ -111,7 +111,11 @@ const last = shallowRef<{ round: Round; door: Home; id: string; outcome: Outcome
 /** The approval screen has its own footer. */
 const isApproving = ref(false);
 watch(place, () => (isApproving.value = false));
-const undoable = computed(() => (door.value || listRound.value || isApproving.value ? undefined : last.value));
+const undoable = computed(() => {
+  // Elsewhere, the button could be taken for an undo of what is on the screen.
+  const isElsewhere = stair.value?.every(({ number }) => number !== last.value?.door.number) ?? false;
+  return door.value || listRound.value || isApproving.value || isElsewhere ? undefined : last.value;
+});
 const hasStorageFailed = ref(false);
 let isStoring = false;
 

@@ -31,6 +31,8 @@ import { alsoOwns, OUTCOMES, promisedBy, STATES, TEXTS } from './words.ts';
 const { home, round } = defineProps<{ home: Home; round: Round }>();
 const emit = defineEmits<{ note: [Note]; withdraw: [id: string] }>();
 
+const FAILED = ['nobody_home', 'refused', 'away', 'declined'];
+
 const isHandingOver = ref(false);
 const isOwn = ({ by }: { by: string }): boolean => by === phone.snapshot?.account;
 const hasDelivered = computed(() => home.visits.some((visit) => isOwn(visit) && isDelivery(visit)));
@@ -40,6 +42,12 @@ const findRequest = (wants: Request['wants']): Request | undefined =>
 /** Whoever carries the slip cannot approve its owner, so it is not offered together with a call. */
 const slipToDeliver = computed(() =>
   home.delivery === 'waiting' && !round.isPaperOnly && !isDone(home) && home.action !== 'call' ? home.slip : undefined,
+);
+/** An attempt counts too, because she had the slip with her. */
+const hasCarriedSlip = computed(
+  () =>
+    hasDelivered.value ||
+    (slipToDeliver.value !== undefined && home.visits.some((visit) => isOwn(visit) && FAILED.includes(visit.outcome))),
 );
 const canRegister = computed(
   () => round.takesChecks && hasPublicAddress() && ['waiting', 'delivered', 'photo_rejected'].includes(home.state),
@@ -161,7 +169,7 @@ function handToOwner(slip: string): void {
       <button type="button" class="quiet" :disabled="sending" @click="reportLostSlip">{{ t(TEXTS.slipLost) }}</button>
     </p>
     <OnlineProblem :problem="problem" />
-    <div v-if="round.takesChecks && !isDone(home) && !hasDelivered" class="foot">
+    <div v-if="round.takesChecks && !isDone(home) && !hasCarriedSlip" class="foot">
       <button
         type="button"
         class="button"

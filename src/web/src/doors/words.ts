@@ -93,8 +93,8 @@ export const TEXTS = {
     'The flat is filled in. If they choose a check in person, scan their phone.',
   ),
   colleagueChecks: bilingual(
-    '房号已经填好。您送通知单的，要由同事核对。',
-    'The flat is filled in. If you deliver the slip, a colleague must do the check.',
+    '房号已经填好。这户的通知单由您送，身份要由同事核对。',
+    'The flat is filled in. As you deliver this slip, a colleague must do the check.',
   ),
   ownerUnknownTag: bilingual('业主不详', 'Owner unknown'),
   ownerUnknown: bilingual(

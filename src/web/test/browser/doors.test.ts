@@ -251,6 +251,12 @@ test('slips are delivered to 200 flats with two offline phones', async ({ browse
     console.log(watch.toString());
     await inspectPhone(page, 'stair');
 
+    // She had the slip with her when nobody was in, so the server would refuse her approval.
+    await openDoor(page, ROOMS.find((room) => room.endsWith('4')) ?? '');
+    await page.getByRole('button', { name: /^撤销.*家里没人/ }).waitFor();
+    await expect(page.getByRole('button', { name: '扫业主手机上的码' })).toHaveCount(0);
+    await tap(page, '返回');
+
     for (const stair of STAIRS.slice(1)) {
       // The page is closed between stairwells.
       await page.close();

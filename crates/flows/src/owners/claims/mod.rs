@@ -33,7 +33,9 @@ pub use own::{
 };
 pub(crate) use own::{PHONE_CHANGE_DUE, find_earliest_due_day};
 pub use review::{ClaimDetails, claimant_name, page};
-pub(crate) use review::{address, get, get_details, get_file, reject, reject_late, save_late_decision};
+pub(crate) use review::{
+    address, get, get_details, get_file, reject, reject_late, save_late_decision,
+};
 use serde::{Deserialize, Serialize};
 pub(crate) use undo::undo;
 use yepiao_assembly::roll_import::typed;

@@ -296,8 +296,8 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Requests for a paper ballot or a new slip: {}",
                 ],
                 hint: [
-                    "业主在手机上申请的。答应业主的时间，写在每个申请上",
-                    "Owners sent these from their phones. Each one shows the promised delivery time",
+                    "在手机上申请的。办理期限写在每个申请上",
+                    "They were made online, and each shows when it is due",
                 ],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("homes?mark=requested"),

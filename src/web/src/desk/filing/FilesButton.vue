@@ -48,7 +48,7 @@ const upload = (event: Event): Promise<void> =>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
     <Teleport v-if="isOpen" to="#content">
       <DialogFrame :heading="name" @close="isOpen = false">
-        <FolderPart v-bind="path" :name="name" @changed="$emit('changed')" />
+        <FolderPart v-bind="path" :name="name" :is-supplied="files > 0" @changed="$emit('changed')" />
         <template v-for="joint in jointFolders" :key="joint">
           <h3>{{ t(TEXTS.together) }}</h3>
           <FolderPart v-bind="path" :folder="joint" :name="t(TEXTS.together)" @changed="$emit('changed')" />

@@ -225,7 +225,7 @@ export const DETAILS = {
 };
 
 export const REQUEST = {
-  due: ({ zh, en }: Bilingual): Bilingual => bilingual(`已告诉业主：${zh} 前办`, `Promised to the owner by ${en}`),
+  due: ({ zh, en }: Bilingual): Bilingual => bilingual(`要在 ${zh} 前办`, `Due by ${en}`),
   unverified: bilingual(
     '这种申请谁都能填，不一定是本人。请先向业主核实。',
     'Anyone can submit this kind of request. Check with the owner first.',

@@ -123,7 +123,10 @@ export const TEXTS = {
   gone: bilingual('不见了，拍照记下', 'Report it missing with a photo'),
   isGone: bilingual('公告不见了，请重新贴好再拍照', 'The notice is missing. Post it again and take a photo.'),
   see: bilingual('看照片', 'See the photo'),
-  seeNote: bilingual('看照片会写进操作记录。', 'Viewing a photo is logged.'),
+  seeNote: bilingual(
+    '传错的照片删不掉，也会放进备案包。看照片会写进操作记录。',
+    'A wrong photo cannot be deleted, and is part of the filing too. Viewing a photo is logged.',
+  ),
   allHang: bilingual('每个位置都有照片了。', 'All locations have been photographed.'),
   mustHang: bilingual(
     '会议公告贴满规定的天数，投票才能开始。',

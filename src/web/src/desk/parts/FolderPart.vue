@@ -15,6 +15,8 @@ const { community, poll, folder, name } = defineProps<{
   folder: string;
   /** The folder's display name. */
   name: string;
+  /** Whether the document is also in another folder, so that an empty one does not mean that it is missing. */
+  isSupplied?: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 
@@ -71,7 +73,7 @@ const remove = ({ id: file, outdated }: Schema<'PollDocument'>): Promise<void> =
           @change="upload"
         />
       </label>
-      <span v-if="value.documents.length === 0" class="soft">{{ t(TEXTS.none) }}</span>
+      <span v-if="value.documents.length === 0 && !isSupplied" class="soft">{{ t(TEXTS.none) }}</span>
       <span v-for="(scan, index) in value.documents" :key="scan.id">
         <button type="button" class="small-button" :disabled="sending" @click="saveDocument(scan)">
           {{ scan.outdated ? t(TEXTS.outdated) : '✓' }}

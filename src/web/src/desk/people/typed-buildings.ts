@@ -8,9 +8,10 @@ export interface TypedBuildings {
   readonly unknown: readonly string[];
 }
 
+const splitRange = (text: string): string[] => text.split(/[-－—~～到至]+/);
+
 function findInRange(text: string, roll: readonly string[]): string[] {
-  const range = text.replace(/[-－—~～到至]+/g, '-');
-  const ends = range.split('-').map((end) => Number(toBuildingKey(end) || Number.NaN));
+  const ends = splitRange(text).map((end) => Number(toBuildingKey(end) || Number.NaN));
   const numbers = roll.map((name) => Number(toBuildingKey(name) || Number.NaN));
   if (ends.length !== 2 || ends.some((end) => Number.isNaN(end) || !numbers.includes(end))) return [];
 
@@ -30,9 +31,13 @@ export function matchBuildings(text: string, roll: readonly string[]): TypedBuil
     .flatMap((part) => (find(part, roll).length > 0 ? [part] : part.split(/\s+/)))
     .filter((part) => part.trim() !== '');
 
+  const isUnknown = (part: string): boolean => find(part, roll).length === 0;
   const found = new Set(parts.flatMap((part) => find(part, roll)));
   return {
     names: roll.filter((name) => found.has(name)),
-    unknown: parts.filter((part) => find(part, roll).length === 0),
+    unknown: parts.filter(isUnknown).flatMap((part) => {
+      const ends = splitRange(part).filter(isUnknown);
+      return ends.length === 1 && ends[0] ? ends : part;
+    }),
   };
 }

@@ -19,6 +19,7 @@ import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
+import { useRepeat } from '../repeat.ts';
 import { mayOpen } from '../timeline/access.ts';
 import { writePollPost } from '../timeline/post.ts';
 import { isCounted, readProgress } from '../timeline/progress.ts';
@@ -72,6 +73,8 @@ const mayPublish = computed(() => {
   );
 });
 const refresh = (): Promise<unknown> => Promise.all([resultQuery.again(), loadWork()]);
+const isComputing = computed<boolean>(() => ['adding', 'opening'].includes(resultQuery.value?.count?.stage ?? ''));
+useRepeat(() => isComputing.value, refresh);
 
 // Once a record is no longer public it needs the session, which a plain link does not send.
 const hasEnded = (state: string): boolean => state === 'final' || state === 'filed';
@@ -188,7 +191,7 @@ const downloadFullRecord = (): Promise<void> =>
             <AppIcon :icon="RefreshCw" />{{ t(DESK_TEXTS.refresh) }}
           </button>
         </PageActions>
-        <p v-if="count.stage === 'adding' || count.stage === 'opening'">{{ t(TEXTS.computing) }}</p>
+        <p v-if="isComputing">{{ t(TEXTS.computing) }}</p>
         <template v-else>
           <h2>{{ t(TEXTS.trustees) }}</h2>
           <CountTrustees :community="community" :count="count" @changed="refresh" />

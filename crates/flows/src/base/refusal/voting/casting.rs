@@ -280,8 +280,8 @@ refusal_table! {
         403,
         "same_hand",
         [
-            "打印过通知单，或者发放、送过这位业主通知单的人不能确认其身份，请另一位工作人员来",
-            "You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague"
+            "打印过通知单，或者发放、送过这位业主通知单的人（没送成也算）不能确认其身份，请另一位工作人员来",
+            "You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague"
         ]
     ),
     /// A password reset links the caller to someone who has handled the slip.
