@@ -17,7 +17,7 @@ impl Chinese for ImportRefusal {
                 "这是别的格式的表格（.xlsb、.ods、XML 或复杂的网页）；请用 Excel 或 WPS 打开它，另存为 .xlsx".to_owned()
             }
             Self::Unknown => {
-                "这个文件里读不出表格；名册是 PDF 或图片的，请复制或录入到 Excel、WPS 表格里，存为 .xlsx".to_owned()
+                "这个文件里读不出表格；请把名册复制或录入到 Excel、WPS 表格里，存为 .xlsx".to_owned()
             }
             Self::TooLarge(bound) => {
                 let what = match bound {

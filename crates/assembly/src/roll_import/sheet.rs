@@ -218,7 +218,7 @@ pub enum ImportRefusal {
     OtherWorkbook,
     /// Neither a workbook, text, nor a Word document with a simple table.
     #[error(
-        "no table can be read from this file; if the roll is a PDF or a picture, copy or type it into Excel or WPS and save it as .xlsx"
+        "no table can be read from this file; copy or type the roll into Excel or WPS and save it as .xlsx"
     )]
     Unknown,
     /// The file exceeds a size limit.

@@ -268,10 +268,13 @@ pub fn set_person(conn: &mut Connection, id: &ClaimId, person: &str) -> Result<(
 }
 
 /// Keeps the claim's data and its date of erasure.
-pub fn withdraw_if_rejected(conn: &mut Connection, id: &ClaimId) -> Result<()> {
+pub fn withdraw_if_rejected(conn: &mut Connection, id: &ClaimId, now: Timestamp) -> Result<()> {
     let row = claims::table.find(id).filter(claims::state.eq(ClaimStatus::Rejected));
-    let change =
-        (claims::state.eq(ClaimStatus::Withdrawn), claims::reason.eq(None::<RejectionReason>));
+    let change = (
+        claims::state.eq(ClaimStatus::Withdrawn),
+        claims::decided_at.eq(now),
+        claims::reason.eq(None::<RejectionReason>),
+    );
     diesel::update(row).set(change).execute(conn)?;
     Ok(())
 }

@@ -36814,7 +36814,7 @@ export interface operations {
              *     - [`roll_file_password`](/problems/roll_file_password): The workbook is protected by a password. Open it, remove the password and save it again
              *     - [`roll_file_xls`](/problems/roll_file_xls): This .xls is damaged or older than Excel 97. Open it and save it as .xlsx
              *     - [`roll_file_other_workbook`](/problems/roll_file_other_workbook): This file format is not supported (.xlsb, .ods, XML or a complex web page). Open it in Excel or WPS and save it as .xlsx
-             *     - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a PDF or a picture, copy or type it into Excel or WPS and save it as .xlsx
+             *     - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. Copy or type the roll into Excel or WPS and save it as .xlsx
              *     - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged. Open it and save it again
              *     - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat and area, as in the template
              *     - [`roll_file_masked`](/problems/roll_file_masked): The names in this file are masked (王**), so it cannot be imported. Lists exported from Yepiao are only for reading. Import the original file with the full names, or correct single flats on the roll

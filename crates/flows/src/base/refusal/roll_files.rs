@@ -44,8 +44,8 @@ pub(super) fn describe_roll_file(fault: ImportRefusal) -> Description {
             422,
             "roll_file_unknown",
             [
-                "这个文件里读不出表格；名册是 PDF 或图片的，请复制或录入到 Excel、WPS 表格里，存为 .xlsx 再上传",
-                "No table can be read from this file. If the roll is a PDF or a picture, copy or type it into Excel or WPS and save it as .xlsx"
+                "这个文件里读不出表格；请把名册复制或录入到 Excel、WPS 表格里，存为 .xlsx 再上传",
+                "No table can be read from this file. Copy or type the roll into Excel or WPS and save it as .xlsx"
             ]
         ).into(),
         ImportRefusal::TooLarge(bound) => (413, "roll_file_too_large", describe_roll_limit(bound)).into(),

@@ -153,7 +153,7 @@ pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
     if has_opened_ballot || has_changed_roll(ctx, claim)? {
         enrolment::set_sent_at(ctx.conn, &claim.id, None)?;
         enrolment::set_late_rejection(ctx.conn, &claim.id, None)?;
-        claim::withdraw_if_rejected(ctx.conn, &claim.id)?;
+        claim::withdraw_if_rejected(ctx.conn, &claim.id, ctx.now)?;
         let action = audit::Action::ClaimWithdrawn;
         return audit::record(ctx, &claim.community_id, None, action, &claim.id, &[]);
     }
