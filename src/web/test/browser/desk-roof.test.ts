@@ -66,7 +66,7 @@ test('one building votes on a roof repair and shares its cost', async ({ browser
   }
 
   await consoles.step(
-    'the chair chooses the building and types the amount, and is warned that it has few voters',
+    'the chair chooses the building and types the amount, and is offered a recorded vote',
     async () => {
       const page = await openScreen('/items/edit');
       await page.getByLabel('这次会议叫什么').fill('屋顶维修');
@@ -93,7 +93,7 @@ test('one building votes on a roof repair and shares its cost', async ({ browser
       await expect.poll(status).toMatch(/3栋1单元、5栋 3 人 · 301\.75/);
       await extent.getByLabel(/^5栋/).uncheck();
       await extent.getByLabel('3栋2单元').check();
-      await expect.poll(status).toMatch(/表决范围：3栋 3 人 · 221\.75[^]*不到 30 位业主/);
+      await expect.poll(status).toMatch(/表决范围：3栋 3 人 · 221\.75[^]*不如直接记名表决/);
 
       await amount.fill('1万2');
       await page.getByText('看不懂这个金额').waitFor();
@@ -127,7 +127,7 @@ test('one building votes on a roof repair and shares its cost', async ({ browser
       ).toBe(0);
       await phone.close();
 
-      expect(await takeStep('公布业主名册')).toMatch(/只有 3 位业主[^]*3栋全体业主/);
+      expect(await takeStep('公布业主名册')).toMatch(/3栋全体业主/);
       // The preview loads while the reason is being typed, so one click is enough to confirm.
       const early = await openScreen('');
       await early.getByRole('button', { name: /提前发布会议公告$/ }).click();
