@@ -236,9 +236,9 @@ test('takes pictures of the community page and My Home', async () => {
 test('takes pictures of the canvasser’s page', async () => {
   const page = await signIn('phone', /^三长/);
   await press(page, /还有 \d+ 户/);
-  await saveScreenshot(page, 'phone-stair', '已送');
-  await page.locator('.door', { hasText: '要送通知单' }).first().click();
-  await saveScreenshot(page, 'phone-door', '交给本人，已签存根');
+  await saveScreenshot(page, 'phone-stair', '已参加');
+  await page.locator('.door', { hasText: '没人，再去' }).first().click();
+  await saveScreenshot(page, 'phone-door', '家里没人');
   await saveInEnglish(page, 'phone-door');
 });
 
