@@ -17,7 +17,7 @@ use std::process::Command;
 /// The web app's source files and folders, relative to `src/web`.
 const SOURCES: [&str; 17] = [
     "api-docs.html",
-    "assembly",
+    "wasm",
     "credentials.html",
     "desk.html",
     "doors.html",

@@ -1,9 +1,11 @@
 //! Runs the REST service inside another program.
 
-pub use yepiao_api::{Keys, Rates, Running, Settings, Sms, StartFault, Time, Way, check_identity};
-use yepiao_api_routes::ROUTES;
-pub use yepiao_api_routes::openapi;
+use yepiao_api::ROUTES;
+pub use yepiao_api::openapi;
 use yepiao_flows::voting::log::continuity::Replication;
+pub use yepiao_server::{
+    Keys, Rates, Running, Settings, Sms, StartFault, Time, Way, check_identity,
+};
 use yepiao_store::ids::CommunityId;
 use zeroize::Zeroizing;
 
@@ -11,12 +13,12 @@ use crate::pages::PAGES;
 
 /// The service with its routes and web pages, ready to be started.
 #[derive(Debug)]
-pub struct Service(yepiao_api::Service);
+pub struct Service(yepiao_server::Service);
 
 impl Service {
     /// Reads the keys, opens the database and applies missing migrations.
     pub fn open(settings: Settings) -> Result<Self, StartFault> {
-        yepiao_api::Service::open(settings, Replication::Unknown, PAGES).map(Self)
+        yepiao_server::Service::open(settings, Replication::Unknown, PAGES).map(Self)
     }
 
     /// Starts the service on its own threads. `listen_address` is `HOST:PORT`; port 0 selects a

@@ -1,7 +1,7 @@
 //! The web pages, which `build.rs` builds from `src/web`.
 
 use rust_embed::RustEmbed;
-use yepiao_api::BuiltPages;
+use yepiao_server::BuiltPages;
 
 // Defines `struct Built`, which embeds the folder that `build.rs` chose.
 include!(concat!(env!("OUT_DIR"), "/pages.rs"));

@@ -9,8 +9,8 @@ use ureq::config::ConfigBuilder;
 use ureq::http::{Request, Response};
 use ureq::tls::RootCerts;
 use ureq::typestate::AgentScope;
-use yepiao_api::outside::gateway::configure_tls;
 use yepiao_election::language::Language;
+use yepiao_server::outside::gateway::configure_tls;
 
 use super::CommandError;
 use super::terminal::printable;

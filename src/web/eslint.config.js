@@ -29,7 +29,7 @@ export default defineConfig(
   // Made by a program: the build, and the types of the API.
   globalIgnores(['dist/', 'src/api/types.ts', ...older]),
   // AssemblyScript, which only looks like TypeScript; its compiler checks it.
-  globalIgnores(['assembly/']),
+  globalIgnores(['wasm/']),
   {
     files: ['**/*.ts', '**/*.vue'],
     extends: [

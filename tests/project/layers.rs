@@ -10,7 +10,7 @@ use crate::sources::{Name, module_of, names, read_sources};
 const AREAS: [&str; 6] = ["base", "accounts", "owners", "voting", "governance", "upkeep"];
 
 /// The folders whose modules are sorted into areas.
-const WITH_AREAS: [&str; 3] = ["crates/store/src/", "crates/flows/src/", "crates/api-routes/src/"];
+const WITH_AREAS: [&str; 3] = ["crates/store/src/", "crates/flows/src/", "crates/api/src/"];
 
 /// The only flow outside the areas. It may use every area, and every area may use it.
 const REACTIONS: &str = "crates/flows/src/reactions.rs";
@@ -41,12 +41,12 @@ const IMPURE: &[&str] = &[
     "crates/platform/",
     "crates/store/src/",
     "crates/flows/src/",
+    "crates/server/",
     "crates/api/",
-    "crates/api-routes/",
     "src/",
 ];
 /// The layers that may ask the machine for the time: `flows` gets it as a parameter.
-const CLOCKS: &[&str] = &["crates/store/src/", "crates/api/", "crates/api-routes/", "src/"];
+const CLOCKS: &[&str] = &["crates/store/src/", "crates/server/", "crates/api/", "src/"];
 
 const RESTRICTIONS: &[Restriction] = &[
     restrict(
@@ -89,23 +89,27 @@ const RESTRICTIONS: &[Restriction] = &[
     restrict(
         "image",
         &[
-            "crates/api/src/render/picture/memory.rs",
-            "crates/api/src/render/picture/mod.rs",
-            "crates/api/src/render/picture/tests.rs",
-            "crates/api/src/render/qr.rs",
+            "crates/server/src/render/picture/memory.rs",
+            "crates/server/src/render/picture/mod.rs",
+            "crates/server/src/render/picture/tests.rs",
+            "crates/server/src/render/qr.rs",
         ],
         "pictures are decoded in one place, and only codes are drawn elsewhere",
     ),
     restrict("diesel*", &["crates/store/src/", "crates/enums/"], "only store makes queries"),
-    restrict("actix*", &["crates/api/", "crates/api-routes/"], "only api names actix"),
+    restrict(
+        "actix*",
+        &["crates/server/", "crates/api/"],
+        "only the server and its routes name actix",
+    ),
     restrict(
         "ureq",
-        &["crates/api/src/outside/gateway/", "src/cli/client.rs"],
+        &["crates/server/src/outside/gateway/", "src/cli/client.rs"],
         "only the gateway of messages and commands that use a service ask other machines",
     ),
     restrict(
         "utoipa*",
-        &["crates/api/", "crates/api-routes/", "crates/enums/"],
+        &["crates/server/", "crates/api/", "crates/enums/"],
         "only the API describes itself in OpenAPI",
     ),
     restrict("std::fs", IMPURE, "crypto, election and assembly know no files"),
@@ -146,12 +150,13 @@ const ABOVE_ELECTION: &[&str] = &[
     "yepiao_store",
     "yepiao_flows",
     "yepiao_api*",
+    "yepiao_server*",
     "yepiao::assembly",
     "yepiao::api",
 ];
 
 /// The one module that all routes may use.
-const STAFF_LISTS: &str = "crates/api-routes/src/list/";
+const STAFF_LISTS: &str = "crates/api/src/list/";
 
 const POLLS: &str = "crates/flows/src/voting/polls/";
 
@@ -211,15 +216,15 @@ fn hides_area(name: &Name) -> bool {
 fn broken_module_rule(file: &str, name: &Name) -> Option<&'static str> {
     let module = module_of(file);
     match module.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
-        ["yepiao_api_routes", _, ..] => {
+        ["yepiao_api", _, ..] => {
             // A resource is an area and a module in it. `pub(crate)` imports nothing.
             let is_foreign = name
                 .segments
                 .get(1..3)
                 .map_or(name.imported, |resource| Some(resource) != module.get(1..3));
             let is_shared = name.segments.get(1).is_some_and(|module| module == "list");
-            (touches(name, "yepiao_api_routes") && is_foreign && !is_shared)
-                .then_some("routes share code through yepiao_api, not with each other")
+            (touches(name, "yepiao_api") && is_foreign && !is_shared)
+                .then_some("routes share code through yepiao_server, not with each other")
         }
         ["yepiao_flows"] => {
             hides_area(name).then_some("this import hides its area: list it in REEXPORTED")
@@ -334,11 +339,11 @@ fn the_sources_follow_the_import_rules() {
 #[test]
 fn the_routes_contain_no_unit_tests() {
     let mut files = read_sources();
-    files.retain(|(name, _)| name.starts_with("crates/api-routes/"));
+    files.retain(|(name, _)| name.starts_with("crates/api/"));
     assert!(!files.is_empty());
 
     for (name, source) in files {
-        assert!(!source.contains("#[test]"), "{name}: move the test and its code to crates/api");
+        assert!(!source.contains("#[test]"), "{name}: move the test and its code to crates/server");
     }
 }
 
@@ -388,32 +393,28 @@ fn commands_for_auditors_use_only_election_and_crypto() {
 
 #[test]
 fn imports_between_routes_and_upward_from_polls_are_reported() {
-    let card = "crates/api-routes/src/owners/rolls/card.rs";
+    let card = "crates/api/src/owners/rolls/card.rs";
     assert_violations(
         card,
         "use crate::owners::claims::Claim;",
-        &[(1, "yepiao_api_routes::owners::claims::Claim")],
+        &[(1, "yepiao_api::owners::claims::Claim")],
     );
+    assert_violations(card, "use crate::voting::rolls;", &[(1, "yepiao_api::voting::rolls")]);
+    assert_violations(card, "use crate::owners;", &[(1, "yepiao_api::owners")]);
+    assert_violations(card, "use crate;", &[(1, "yepiao_api")]);
     assert_violations(
-        card,
-        "use crate::voting::rolls;",
-        &[(1, "yepiao_api_routes::voting::rolls")],
-    );
-    assert_violations(card, "use crate::owners;", &[(1, "yepiao_api_routes::owners")]);
-    assert_violations(card, "use crate;", &[(1, "yepiao_api_routes")]);
-    assert_violations(
-        "crates/api-routes/src/upkeep/demo.rs",
+        "crates/api/src/upkeep/demo.rs",
         "use super::system;",
-        &[(1, "yepiao_api_routes::upkeep::system")],
+        &[(1, "yepiao_api::upkeep::system")],
     );
     assert_violations(
-        "crates/api-routes/src/upkeep/mod.rs",
+        "crates/api/src/upkeep/mod.rs",
         "use super::voting::polls;",
-        &[(1, "yepiao_api_routes::voting::polls")],
+        &[(1, "yepiao_api::voting::polls")],
     );
     assert_violations(
         card,
-        "use crate::owners::rolls::units; use yepiao_api::views; pub(crate) struct Card;",
+        "use crate::owners::rolls::units; use yepiao_server::views; pub(crate) struct Card;",
         &[],
     );
 
@@ -484,7 +485,7 @@ fn a_module_outside_the_areas_is_reported() {
     for file in [
         "crates/flows/src/cast.rs",
         "crates/store/src/misc/ballot.rs",
-        "crates/api-routes/src/polls/mod.rs",
+        "crates/api/src/polls/mod.rs",
     ] {
         assert_violations(file, "", &[(1, file)]);
     }
@@ -546,7 +547,7 @@ fn forbidden_dependencies_are_detected_in_every_form() {
         &[],
     );
     assert_violations(
-        "crates/api/src/ballots.rs",
+        "crates/server/src/ballots.rs",
         "use actix_web::web; use utoipa_actix_web::App; use std::time::Instant;",
         &[],
     );

@@ -40,7 +40,7 @@ const EXCEPTIONS: [(&str, &str); 15] = [
     ("migrations/0021-remote-slips.sql", "票单"),
     ("migrations/0010-opening.sql", "计票受托人"),
     // Programs may look for this file in the bundle.
-    ("crates/api-routes/src/voting/filing/bundle.rs", "计票/纸质票"),
+    ("crates/api/src/voting/filing/bundle.rs", "计票/纸质票"),
 ];
 
 /// The words of the column "never" in the glossary's first table.
@@ -104,11 +104,16 @@ fn deprecated_terms_are_not_used() {
 fn a_retired_word_is_reported_unless_it_is_a_listed_exception() {
     let words = deprecated_terms();
     assert_eq!(
-        find_retired_words("crates/api/src/http/problem.rs", "请用票单或纸质票，保留凭证", &words),
+        find_retired_words(
+            "crates/server/src/http/problem.rs",
+            "请用票单或纸质票，保留凭证",
+            &words
+        ),
         ["票单", "纸质票", "凭证"]
     );
     assert!(
-        find_retired_words("crates/api/src/http/problem.rs", "纸质选票计票单", &words).is_empty()
+        find_retired_words("crates/server/src/http/problem.rs", "纸质选票计票单", &words)
+            .is_empty()
     );
     assert_eq!(
         find_retired_words(

@@ -16,7 +16,7 @@ test_workspace() {
   local cores
   cores=$(nproc 2> /dev/null || getconf _NPROCESSORS_ONLN)
   TMPDIR=$databases RUST_TEST_THREADS=${RUST_TEST_THREADS:-$((cores * 2))} \
-    cargo test --locked --workspace --exclude yepiao-api-routes --no-fail-fast "$@"
+    cargo test --locked --workspace --exclude yepiao-api --no-fail-fast "$@"
 }
 
 cargo_test_quick() { test_workspace "$@"; }

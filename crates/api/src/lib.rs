@@ -1,62 +1,246 @@
-//! The REST service, except for its handlers, which are in `yepiao-api-routes`. All HTTP handling
-//! is in these two crates.
+//! The API's routes, with one file per resource.
 //!
-//! | module | what it does |
-//! |---|---|
-//! | [`server`] | starts and stops the service |
-//! | [`signals`] | tells the demo and the tour when to stop |
-//! | [`views`] | JSON types that several routes share |
-//! | [`http`] | requests and replies; [`http::call`] handles one request: caller, transaction, errors |
-//! | [`state`] | what all requests share: the [`Service`], transactions, caches and limits |
-//! | [`background`] | work outside a request: the ballot queue, counting, timers, backups and checks |
-//! | [`outside`] | SMS gateways and real-name services |
-//! | [`render`] | web pages, printed sheets and pictures |
+//! Each file's `routes` function calls `add_routes!` to register its handlers with the server and
+//! the OpenAPI document. The compiler reports an unregistered handler as dead code. Handlers
+//! contain no business logic. They parse the request, call a flow and build the response.
+//!
+//! These modules do not use each other; shared code is in [`paths`](yepiao_server::http::paths) and
+//! [`views`](yepiao_server::views). OpenAPI operation ids are older than the handler names. Do not
+//! change them, because clients are generated from them.
 
-// Clippy's configuration can exempt tests from the panic lints, but not from these two.
-#![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
+mod accounts;
+mod governance;
+mod list;
+mod owners;
+mod upkeep;
+mod voting;
 
-pub mod background;
-pub mod http;
-pub mod outside;
-pub mod render;
-mod server;
-pub mod signals;
-pub mod state;
-pub mod views;
+use std::sync::LazyLock;
 
-pub use background::backups::BackupFolder;
-pub use background::backups::room::describe_space_shortage;
-pub(crate) use outside::gateway::SmsFinding;
-pub use outside::gateway::{
-    AlertWebhook, Provider, ProviderSettings, Sms, SmsError, SmsLevel, SmsSender, StampAuthority,
-    Way,
-};
-pub use outside::identity::check_identity;
-pub use render::page_files::{BuiltPages, offline_pages};
-pub use render::site::Site;
-pub use server::{Routes, Running};
-pub use state::clock::Time;
-pub use state::keys::Keys;
-pub use state::limits::Rates;
-pub use state::service::Service;
-pub use state::service::open::Settings;
-pub use state::service::restore::REPLACED_DATA_DAYS;
-pub use state::simulation::Simulation;
-pub use state::start_fault::StartFault;
-pub use state::tour::{Job, JobFailure, SpareSlip, Tour};
+use actix_web::dev::{ResourceDef, ServiceRequest};
+use actix_web::http::{Method, header};
+use actix_web::web::{self, PayloadConfig};
+use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
+use utoipa::openapi::{OpenApi, PathItem};
+use yepiao_server::http::body::DEFAULT_MAX_BYTES;
+use yepiao_server::http::problem::{Code, Problem};
+use yepiao_server::http::query::{QueryParameters, query_problem};
+use yepiao_server::http::{document, problem_types};
+use yepiao_server::render::pages;
+use yepiao_server::render::pages::GeneratedFile;
+use yepiao_server::state::service::Service;
+use yepiao_server::{Router, Routes};
 
-// Imports that most handlers need.
-pub use crate::http::access::{Access, Callers, Public};
-pub use crate::http::body::Body;
-pub use crate::http::call::{Answer, Call, NO_BODY, PendingAnswer, StaffCall};
-pub use crate::http::handler_error::HandlerError;
-pub use crate::http::page::{
-    Page, PageQuery, PathParams, QueryParams, SearchQuery, parse_cursor_key,
-};
-pub use crate::http::paths::{CommunityPath, FlatPath, OfficePath, PollPath, PublicPollPath};
-pub use crate::http::problem::Code;
-pub use crate::http::router::Router;
-pub use crate::state::clock::{Rfc3339, describe_time, to_rfc3339};
+/// The routes to pass to [`Service::start`].
+pub const ROUTES: Routes = Routes { mount, rewrite: rewrite_head_to_get };
 
-/// The result of a step of a handler.
-pub type Result<T, E = HandlerError> = std::result::Result<T, E>;
+/// Returns all routes of the API. Routes are matched in order, so the voters' routes are registered
+/// first.
+pub fn build_router() -> Router {
+    let mut router = Router::default();
+    voting::casting::routes(&mut router);
+    upkeep::health::routes(&mut router);
+    upkeep::service::routes(&mut router);
+    accounts::sessions::routes(&mut router);
+    accounts::me::routes(&mut router);
+    accounts::second_factor::routes(&mut router);
+    accounts::authenticator::routes(&mut router);
+    accounts::sign_ins::routes(&mut router);
+    accounts::tokens::routes(&mut router);
+    upkeep::clock::routes(&mut router);
+    upkeep::system::routes(&mut router);
+    upkeep::usage::routes(&mut router);
+    accounts::holidays::routes(&mut router);
+    upkeep::work::routes(&mut router);
+    upkeep::tasks::routes(&mut router);
+    accounts::invitations::routes(&mut router);
+    accounts::communities::routes(&mut router);
+    accounts::places::routes(&mut router);
+    accounts::offices::routes(&mut router);
+    upkeep::overview::routes(&mut router);
+    upkeep::retention::routes(&mut router);
+    accounts::staff::routes(&mut router);
+    accounts::warnings::routes(&mut router);
+    governance::terms::routes(&mut router);
+    owners::claims::routes(&mut router);
+    governance::issues::routes(&mut router);
+    owners::pass::routes(&mut router);
+    owners::flats::routes(&mut router);
+    upkeep::home::routes(&mut router);
+    governance::lists::routes(&mut router);
+    governance::petitions::routes(&mut router);
+    voting::nominations::routes(&mut router);
+    accounts::audit::routes(&mut router);
+    accounts::events::routes(&mut router);
+    accounts::webhooks::routes(&mut router);
+    owners::messages::routes(&mut router);
+    owners::sms_state::routes(&mut router);
+    voting::notices::routes(&mut router);
+    governance::board::routes(&mut router);
+    governance::take_downs::routes(&mut router);
+    voting::polls::routes(&mut router);
+    voting::shares::routes(&mut router);
+    voting::annexes::routes(&mut router);
+    voting::counting::routes(&mut router);
+    voting::opening::routes(&mut router);
+    voting::doors::routes(&mut router);
+    voting::enrolments::routes(&mut router);
+    voting::identity_checks::routes(&mut router);
+    voting::owner_changes::routes(&mut router);
+    voting::paper::routes(&mut router);
+    voting::rulings::routes(&mut router);
+    voting::mandates::routes(&mut router);
+    governance::meetings::routes(&mut router);
+    governance::duties::routes(&mut router);
+    voting::filing::routes(&mut router);
+    owners::rolls::routes(&mut router);
+    router
+}
+
+/// Builds the OpenAPI document from the handlers' annotations, before the shared parts are added.
+fn describe_routes() -> OpenApi {
+    build_router().add_to_openapi(document::base())
+}
+
+fn full_document() -> Result<OpenApi, String> {
+    document::finish_document(describe_routes())
+}
+
+fn election_document() -> Result<OpenApi, String> {
+    document::keep_one_election(full_document()?)
+}
+
+/// Returns the OpenAPI document as YAML, which is the content of `openapi.yaml`.
+pub fn openapi() -> Result<String, String> {
+    document::to_yaml(&full_document()?)
+}
+
+/// The OpenAPI documents. YAML is easier for people to read, but the viewer at `/api/docs` uses
+/// JSON, which browsers parse much faster.
+static DOCUMENTS: [GeneratedFile; 4] = [
+    GeneratedFile::new("/api/openapi.yaml", openapi),
+    GeneratedFile::new("/api/openapi.json", || document::to_json(&full_document()?)),
+    GeneratedFile::new("/api/election.yaml", || document::to_yaml(&election_document()?)),
+    GeneratedFile::new("/api/election.json", || document::to_json(&election_document()?)),
+];
+
+static QUERY_PARAMETERS: LazyLock<QueryParameters> =
+    LazyLock::new(|| QueryParameters::new(describe_routes()));
+
+/// All paths with their allowed methods. Used to decide between the status codes 405 and 404.
+struct KnownPaths(Vec<(ResourceDef, String)>);
+
+impl KnownPaths {
+    fn new(document: &OpenApi) -> Self {
+        let allowed_methods = |item: &PathItem| {
+            let support_by_method = [
+                (Method::GET, item.get.is_some()),
+                (Method::HEAD, item.get.is_some()),
+                (Method::PUT, item.put.is_some()),
+                (Method::POST, item.post.is_some()),
+                (Method::DELETE, item.delete.is_some()),
+                (Method::PATCH, item.patch.is_some()),
+            ];
+            support_by_method
+                .iter()
+                .filter(|(_, exists)| *exists)
+                .map(|(method, _)| method.as_str())
+                .collect::<Vec<_>>()
+                .join(", ")
+        };
+
+        Self(
+            document
+                .paths
+                .paths
+                .iter()
+                .map(|(path, item)| (ResourceDef::new(path.as_str()), allowed_methods(item)))
+                .collect(),
+        )
+    }
+
+    fn methods(&self, path: &str) -> Option<&str> {
+        self.0
+            .iter()
+            .find(|(pattern, _)| pattern.is_match(path))
+            .map(|(_, methods)| methods.as_str())
+    }
+}
+
+/// Whether a path has its own `HEAD` route. Pages and large files have one, so that `HEAD` does not
+/// read their content.
+fn has_head_route(path: &str) -> bool {
+    let is_page = !["/api/", "/health/", "/metrics", "/.well-known/"]
+        .iter()
+        .any(|prefix| path.starts_with(prefix));
+    is_page
+        || voting::counting::HEAD_PATHS.iter().any(|file| ResourceDef::new(*file).is_match(path))
+}
+
+/// Turns HEAD into GET for paths without a HEAD route. The server omits the body itself (RFC 9110,
+/// 9.3.2).
+fn rewrite_head_to_get(mut request: ServiceRequest) -> ServiceRequest {
+    if request.method() == Method::HEAD && !has_head_route(request.path()) {
+        request.head_mut().method = Method::GET;
+        // Range requests are defined only for GET.
+        request.headers_mut().remove(header::RANGE);
+    }
+    request
+}
+
+/// Answers requests that match no route.
+async fn fallback(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
+    static KNOWN_PATHS: LazyLock<KnownPaths> =
+        LazyLock::new(|| KnownPaths::new(&describe_routes()));
+
+    match KNOWN_PATHS.methods(request.path()) {
+        Some(methods) => Problem::new(&request, Code::MethodNotAllowed)
+            .with_allow_header(methods.to_owned())
+            .error_response(),
+        None => pages::not_found_page(&request, &service)
+            .unwrap_or_else(|| Problem::new(&request, Code::NotFound).error_response()),
+    }
+}
+
+/// Adds all routes to the server. The route that sets the test clock is added only if the clock is
+/// adjustable. The route that lists the test outbox is added only if, in addition, messages are
+/// kept in memory.
+fn mount(config: &mut web::ServiceConfig, service: &Service) {
+    config
+        .app_data(PayloadConfig::new(DEFAULT_MAX_BYTES))
+        .app_data(web::QueryConfig::default().error_handler(|fault, request| {
+            query_problem(request, &fault, &QUERY_PARAMETERS).into()
+        }))
+        .app_data(
+            web::PathConfig::default()
+                .error_handler(|_, request| Problem::new(request, Code::NotFound).into()),
+        );
+
+    let mut router = build_router();
+    problem_types::routes(&mut router);
+    if service.clock().is_movable() {
+        upkeep::test_clock::routes(&mut router);
+    }
+    if service.clock().standing().is_some() {
+        upkeep::test_simulation::routes(&mut router);
+    }
+    if service.clock().is_artificial() && service.sms().outbox().is_some() {
+        upkeep::test_outbox::routes(&mut router);
+    }
+    if service.clock().is_demo() {
+        upkeep::demo::routes(&mut router, service.tour());
+    }
+    if let Some(shortcut) = service.shortcut() {
+        upkeep::demo::empty::routes(&mut router, shortcut);
+    }
+    if service.guide().is_some() {
+        upkeep::demo::tour::routes(&mut router);
+    }
+
+    router.mount(config);
+    pages::mount(config);
+    for file in DOCUMENTS.iter().chain(&document::SPECIFICATIONS) {
+        file.mount(config);
+    }
+    config.default_service(web::to(fallback));
+}

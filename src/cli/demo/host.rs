@@ -3,10 +3,10 @@
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use yepiao_api::signals::{OnHangUp, on_stop_signal};
-use yepiao_api::{Running, Service};
-use yepiao_api_routes::ROUTES;
+use yepiao_api::ROUTES;
 use yepiao_election::language::Language;
+use yepiao_server::signals::{OnHangUp, on_stop_signal};
+use yepiao_server::{Running, Service};
 
 use crate::cli::CommandError;
 use crate::cli::service::describe_start_fault;

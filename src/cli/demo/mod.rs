@@ -48,11 +48,11 @@ use people::{Person, STAFF};
 use progress::Progress;
 use rand_core::Rng as _;
 use stage::Stage;
-use yepiao_api::signals::OnHangUp;
-use yepiao_api::{Job, JobFailure, Keys, Rates, Service, Settings, Sms, SpareSlip, Time, Tour};
 use yepiao_election::language::Language;
 use yepiao_election::serial::Serial;
 use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_server::signals::OnHangUp;
+use yepiao_server::{Job, JobFailure, Keys, Rates, Service, Settings, Sms, SpareSlip, Time, Tour};
 
 use super::client::Client;
 use super::service::describe_start_fault;

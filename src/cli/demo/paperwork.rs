@@ -2,7 +2,7 @@
 //! because the visitor may have done some in the staff console.
 
 use serde_json::{Value, json};
-use yepiao_api::state::clock::parse_rfc3339;
+use yepiao_server::state::clock::parse_rfc3339;
 
 use super::people::{list, text};
 use super::skip::UNTIL_MORNING_MS;

@@ -3,11 +3,11 @@
 use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-use yepiao_api::{Provider, Service};
 use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
+use yepiao_server::{Provider, Service};
 use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId};
 
@@ -404,8 +404,10 @@ fn describe_possible_loss(
 
 /// Formats the time of the backup's last log entry. Without an entry, returns "the voting began".
 fn format_last_entry_time(since: Option<Timestamp>, lang: Language) -> String {
-    let [zh, en] = since
-        .map_or_else(|| ["投票开始", "voting began"].map(String::from), yepiao_api::describe_time);
+    let [zh, en] = since.map_or_else(
+        || ["投票开始", "voting began"].map(String::from),
+        yepiao_server::describe_time,
+    );
     if lang == Language::Chinese { zh } else { en }
 }
 

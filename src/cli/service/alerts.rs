@@ -1,8 +1,8 @@
 //! The option `--alert-url`, and `yepiao admin alert-test`.
 
 use clap::{Arg, ArgMatches, Command};
-use yepiao_api::AlertWebhook;
 use yepiao_election::language::{Language, Text};
+use yepiao_server::AlertWebhook;
 
 use crate::cli::service::options;
 use crate::cli::terminal::print;

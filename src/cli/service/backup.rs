@@ -8,11 +8,11 @@ use std::time::Duration;
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
-use yepiao_api::describe_space_shortage;
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::upkeep::moving;
 use yepiao_platform::files::{persist_new, sync_folder};
+use yepiao_server::describe_space_shortage;
 use yepiao_store::base::identity;
 use yepiao_store::{self as store, BackupError, Connection, StoreError, TimeDelta, Timestamp};
 

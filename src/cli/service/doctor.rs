@@ -1,14 +1,14 @@
-//! `yepiao doctor`: prints the findings of [`yepiao_api::background::checks`].
+//! `yepiao doctor`: prints the findings of [`yepiao_server::background::checks`].
 
 use std::io::IsTerminal as _;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
-use yepiao_api::background::checks::{self, Finding, KeyedSetup, Level, Setup};
-use yepiao_api::{Keys, SmsSender, check_identity};
 use yepiao_election::language::Language;
 use yepiao_flows::base::clock::Tolerance;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::base::vault::Vault;
+use yepiao_server::background::checks::{self, Finding, KeyedSetup, Level, Setup};
+use yepiao_server::{Keys, SmsSender, check_identity};
 use yepiao_store::Connection;
 use yepiao_store::base::public_url;
 

@@ -1,9 +1,9 @@
 //! `yepiao admin erase-community`: erases the data of a community that is leaving the service.
 
 use clap::{Arg, ArgMatches, Command};
-use yepiao_api::Service;
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::upkeep::retention::community::EraseOutcome;
+use yepiao_server::Service;
 use yepiao_store::ids::CommunityId;
 
 use super::{describe_start_fault, options};

@@ -4,9 +4,9 @@ use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
 use clap::{Arg, ArgMatches};
-use yepiao_api::{Service, StartFault};
 use yepiao_election::language::Language;
 use yepiao_platform::shell::{self, quote};
+use yepiao_server::{Service, StartFault};
 
 use crate::cli::service::{first_start, serve};
 use crate::cli::terminal::{print_error, shown};

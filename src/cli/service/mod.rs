@@ -29,8 +29,8 @@ mod strip_pdf;
 mod time_stamps;
 
 use clap::{ArgMatches, Command};
-use yepiao_api::StartFault;
 use yepiao_election::language::{Language, Text};
+use yepiao_server::StartFault;
 
 use super::{CommandError, Exit, demo, vote};
 

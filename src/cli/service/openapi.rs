@@ -13,6 +13,6 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(lang: Language) -> Result<Exit, CommandError> {
-    print(&yepiao_api_routes::openapi().map_err(CommandError)?, lang)?;
+    print(&yepiao_api::openapi().map_err(CommandError)?, lang)?;
     Ok(Exit::Good)
 }

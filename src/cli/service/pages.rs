@@ -26,7 +26,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         "这个程序没有网页；请去掉 YEPIAO_PAGES=none，再重新编译",
         "this binary was built without the web app; rebuild it without YEPIAO_PAGES=none",
     );
-    let pages = yepiao_api::offline_pages(PAGES, version::label())
+    let pages = yepiao_server::offline_pages(PAGES, version::label())
         .ok_or_else(|| CommandError(without.into()))?;
 
     if let Some(folder) = matches.get_one::<PathBuf>("out") {

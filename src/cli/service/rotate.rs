@@ -5,9 +5,9 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use clap::ArgMatches;
-use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_flows::upkeep::moving;
+use yepiao_server::BackupFolder;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::{self as store, Connection, DumpError, TimeDelta, Timestamp};
 

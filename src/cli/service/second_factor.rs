@@ -2,11 +2,11 @@
 //! sign-in codes on or off, and help staff who cannot get a code.
 
 use clap::{Arg, ArgMatches, Command};
-use yepiao_api::{Service, SmsError};
 use yepiao_assembly::message::set::StaffText;
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::second_factor::Readiness;
 use yepiao_flows::owners::codes::staff::OPERATOR_CODE_MINUTES;
+use yepiao_server::{Service, SmsError};
 use yepiao_store::ids::AccountId;
 
 use super::{describe_start_fault, options, sms};

@@ -6,10 +6,10 @@ use std::net::TcpListener;
 use clap::parser::ValueSource;
 use clap::{Arg, ArgGroup, ArgMatches, Command, value_parser};
 use tracing_subscriber::EnvFilter;
-use yepiao_api::{Service, StartFault};
-use yepiao_api_routes::ROUTES;
+use yepiao_api::ROUTES;
 use yepiao_election::language::Language;
 use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
+use yepiao_server::{Service, StartFault};
 
 use super::{describe_start_fault, first_account, first_start, options};
 use crate::cli::terminal::print_error;
@@ -103,13 +103,19 @@ fn apply_test_without(mut service: Service, matches: &ArgMatches) -> Service {
 /// Lets a filter name a layer as a module of `yepiao`, as in `yepiao::api=debug`, although each
 /// layer is a crate of its own.
 ///
-/// A target matches by prefix, so `yepiao` covers all crates, and `yepiao_api` also covers the
-/// routes.
+/// A target matches by prefix, so `yepiao` covers all crates. `yepiao::api` covers both the server
+/// and its routes.
 fn translate_log_filter(filter: &str) -> String {
-    filter
-        .replace("yepiao::api::routes", "yepiao_api_routes")
-        .replace("yepiao::api", "yepiao_api")
-        .replace("yepiao::flows", "yepiao_flows")
+    let translate = |directive: &str| {
+        let directive = directive
+            .replace("yepiao::api::routes", "yepiao_api")
+            .replace("yepiao::flows", "yepiao_flows");
+        if !directive.contains("yepiao::api") {
+            return directive;
+        }
+        ["yepiao_server", "yepiao_api"].map(|name| directive.replace("yepiao::api", name)).join(",")
+    };
+    filter.split(',').map(translate).collect::<Vec<_>>().join(",")
 }
 
 /// On a terminal, a line for each request would scroll the first account's link out of sight. Those
@@ -118,7 +124,7 @@ fn choose_log_filter(matches: &ArgMatches, is_terminal: bool) -> &str {
     let is_default = |name: &str| matches.value_source(name) == Some(ValueSource::DefaultValue);
 
     if is_terminal && is_default("log") && is_default("log-format") {
-        return "info,yepiao_api::http::middleware=warn";
+        return "info,yepiao_server::http::middleware=warn";
     }
     matches.get_one::<String>("log").map_or("info", String::as_str)
 }
@@ -265,8 +271,8 @@ mod tests {
             tracing_subscriber::fmt().with_env_filter(translate_log_filter(filter)).finish();
         tracing::subscriber::with_default(subscriber, || {
             [
-                tracing::enabled!(target: "yepiao_api::http::middleware", Level::DEBUG),
-                tracing::enabled!(target: "yepiao_api_routes::voting", Level::DEBUG),
+                tracing::enabled!(target: "yepiao_server::http::middleware", Level::DEBUG),
+                tracing::enabled!(target: "yepiao_api::voting", Level::DEBUG),
                 tracing::enabled!(target: "yepiao_flows::voting", Level::DEBUG),
             ]
         })
@@ -280,7 +286,7 @@ mod tests {
             let subscriber = tracing_subscriber::fmt().with_env_filter(filter).finish();
             tracing::subscriber::with_default(
                 subscriber,
-                || tracing::enabled!(target: "yepiao_api::http::middleware", Level::INFO),
+                || tracing::enabled!(target: "yepiao_server::http::middleware", Level::INFO),
             )
         };
 

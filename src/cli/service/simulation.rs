@@ -4,10 +4,10 @@ use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use clap::{Arg, ArgMatches, value_parser};
-use yepiao_api::state::simulation::StandingClock;
-use yepiao_api::{Simulation, StartFault};
 use yepiao_election::language::Language;
 use yepiao_flows::base::secrets::Secrets;
+use yepiao_server::state::simulation::StandingClock;
+use yepiao_server::{Simulation, StartFault};
 use yepiao_store::Timestamp;
 
 use super::{backup, describe_start_fault, options};

@@ -3,9 +3,11 @@
 use std::io::{BufRead as _, IsTerminal as _, Read as _};
 
 use clap::{Arg, ArgMatches, Command};
-use yepiao_api::{Keys, Provider, ProviderSettings, Service, SmsError, SmsSender, StartFault, Way};
 use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::language::Language;
+use yepiao_server::{
+    Keys, Provider, ProviderSettings, Service, SmsError, SmsSender, StartFault, Way,
+};
 use zeroize::Zeroizing;
 
 use super::{describe_start_fault, options};

@@ -3,7 +3,7 @@
  * errors.
  */
 import { expect, it } from 'vitest';
-import code from '../assembly/field.ts?assembly';
+import code from '../wasm/field.ts?assembly';
 import { randomScalar } from '../src/crypto/random.ts';
 import { namedSource } from './support.ts';
 

@@ -33,11 +33,11 @@ it('every quoted label matches a complete string in the app', () => {
     ...[...findTexts('../src/', /\b(?:bilingual|said|chineseOnly)\(\s*`([^`]*)`/g)].map((text) =>
       text.replace(/\$\{chair\.zh\}/g, '组长'),
     ),
-    ...findTexts('../../../crates/api/src/render/site/', /\bselect\(\[\s*"([^"]*)"/g),
+    ...findTexts('../../../crates/server/src/render/site/', /\bselect\(\[\s*"([^"]*)"/g),
     ...findTexts('../../../crates/flows/src/upkeep/tasks/', /\[\s*"([^"]*)"/g),
   ]);
   // The operator also sees messages from the binary.
-  const program = ['../../../crates/api/src/', '../../../crates/api-routes/src/', '../../cli/'].flatMap((folder) => [
+  const program = ['../../../crates/server/src/', '../../../crates/api/src/', '../../cli/'].flatMap((folder) => [
     ...findTexts(folder, /"(\p{Script=Han}[^"\n]*|[^"\n]{1,12}\p{Script=Han})"/gu),
   ]);
   const quotations = [...sources].flatMap(([name, text]) =>

@@ -1,5 +1,5 @@
 /**
- * Compiles the AssemblyScript in `assembly/` while the pages are built or tested:
+ * Compiles the AssemblyScript in `wasm/` while the pages are built or tested:
  * `import code from './index.ts?assembly'` is the WebAssembly in hexadecimal digits, which compress better than base64.
  * No compiled code is kept in the repository. A configuration that builds the workers of an audit needs
  * `worker: { plugins: () => [assembly()] }`.

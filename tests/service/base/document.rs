@@ -159,7 +159,7 @@ fn every_schema_has_a_unique_name() {
 
     let mut names = Vec::new();
     let crates = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("crates");
-    for folder in ["api/src", "api-routes/src"] {
+    for folder in ["server/src", "api/src"] {
         collect_schema_names(&crates.join(folder), &mut names);
     }
     for layer in ["election", "assembly", "store", "flows"] {

@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use clap::{Arg, ArgAction, ArgMatches};
 use shortcut::DemoShortcut;
-use yepiao_api::Service;
-use yepiao_api_routes::ROUTES;
+use yepiao_api::ROUTES;
 use yepiao_election::language::Language;
 use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_server::Service;
 
 use super::address::Address;
 use super::folder::Folder;

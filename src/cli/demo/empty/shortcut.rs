@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use serde_json::Value;
-use yepiao_api::state::shortcut::{Shortcut, SkipError, SkipReport, SkipRequest};
 use yepiao_election::language::Language;
+use yepiao_server::state::shortcut::{Shortcut, SkipError, SkipReport, SkipRequest};
 
 use crate::cli::CommandError;
 use crate::cli::client::Client;

@@ -4,11 +4,11 @@
 pub(super) mod neighbours;
 
 use serde_json::{Value, json};
-use yepiao_api::state::clock::parse_rfc3339;
-use yepiao_api::state::shortcut::{SkipRequest, SkipTarget};
 use yepiao_assembly::course::Phase;
 use yepiao_election::language::Text;
 use yepiao_election::time::HOUR_MS;
+use yepiao_server::state::clock::parse_rfc3339;
+use yepiao_server::state::shortcut::{SkipRequest, SkipTarget};
 
 use super::folder::Trustee;
 use super::people::{list, number, text};

@@ -6,7 +6,7 @@
 
 use std::net::IpAddr;
 
-use yepiao_api::state::guide::Source;
+use yepiao_server::state::guide::Source;
 
 use crate::cli::demo::address::{Address, find_source_address};
 

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde_json::json;
-use yepiao_api::state::guide::Order;
-use yepiao_api::state::shortcut::{SkipRequest, SkipTarget};
 use yepiao_assembly::course::Phase;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::time::DAY_MS;
+use yepiao_server::state::guide::Order;
+use yepiao_server::state::shortcut::{SkipRequest, SkipTarget};
 
 use super::neighbours::Neighbours;
 use super::paperwork::{self, Review};

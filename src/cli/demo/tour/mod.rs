@@ -25,11 +25,11 @@ use director::Director;
 use rand_core::Rng as _;
 use scratch::Scratch;
 use visit::Visit;
-use yepiao_api::signals::OnHangUp;
-use yepiao_api::{Keys, Service, Settings};
 use yepiao_election::language::Language;
 use yepiao_flows::base::secrets;
 use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_server::signals::OnHangUp;
+use yepiao_server::{Keys, Service, Settings};
 
 use super::address::{self, Address};
 use super::host::Host;

@@ -2,9 +2,9 @@
 //! does only what is left to do, because she may have done part of it in the staff console.
 
 use serde_json::{Value, json};
-use yepiao_api::state::clock::parse_rfc3339;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::language::Text;
+use yepiao_server::state::clock::parse_rfc3339;
 
 use super::roll::Owner;
 use super::sample::Rival;

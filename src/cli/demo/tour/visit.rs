@@ -6,9 +6,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use yepiao_api::state::guide::{Guide, Order, Source};
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::{self as flows, Context, ResultExt as _};
+use yepiao_server::state::guide::{Guide, Order, Source};
 
 use super::access::{Access, is_needed_to_vote, is_roll_import};
 use super::report::{self, Report};

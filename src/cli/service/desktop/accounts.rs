@@ -1,7 +1,7 @@
 //! The account changes that nobody can make in the staff console. They are logged in the same way
 //! as the matching `admin` commands.
 
-use yepiao_api::Service;
+use yepiao_server::Service;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::authenticator;
 use yepiao_store::accounts::community::Community;

@@ -7,10 +7,10 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use ring::digest::{SHA256, digest};
-use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_platform::desktop::Drive;
 use yepiao_platform::files::{TEMP_PREFIX, folder_of, shared_temp_file_in, sync_folder};
+use yepiao_server::BackupFolder;
 use yepiao_store::{TimeDelta, Timestamp};
 
 use super::data_folder::DataFolder;

@@ -8,8 +8,8 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
+use yepiao_server::BackupFolder;
 use yepiao_store::Connection;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community, Filter};

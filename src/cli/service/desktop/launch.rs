@@ -3,11 +3,11 @@
 use std::fs;
 use std::net::{Ipv4Addr, TcpListener};
 
-use yepiao_api::{Keys, Rates, Running, Service, Settings, Sms, StartFault, Time};
-use yepiao_api_routes::ROUTES;
+use yepiao_api::ROUTES;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_server::{Keys, Rates, Running, Service, Settings, Sms, StartFault, Time};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll;
 use yepiao_store::{self as store, MigrationError};

@@ -1,7 +1,7 @@
 //! The main menu. It stays available if the service cannot start, so that the user can restore.
 
-use yepiao_api::Service;
 use yepiao_election::language::Text;
+use yepiao_server::Service;
 
 use super::home::Instance;
 use super::launch::Started;

@@ -23,9 +23,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-use yepiao_api::StartFault;
 use yepiao_election::language::Language;
 use yepiao_platform as platform;
+use yepiao_server::StartFault;
 
 use self::data_folder::DataFolder;
 use self::dialogue::Dialogue;

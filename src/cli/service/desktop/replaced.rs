@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use yepiao_api::{REPLACED_DATA_DAYS, Service};
+use yepiao_server::{REPLACED_DATA_DAYS, Service};
 use yepiao_store::upkeep::contents;
 
 use super::data_folder::DataFolder;

@@ -7,9 +7,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use yepiao_api::{Service, describe_time};
 use yepiao_election::language::{Language, Text};
 use yepiao_platform::desktop::Drive;
+use yepiao_server::{Service, describe_time};
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::voting::{log, poll, restoration};
 

@@ -14,9 +14,9 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use rand_core::Rng as _;
-use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
+use yepiao_server::BackupFolder;
 use yepiao_store::upkeep::contents::Contents;
 use yepiao_store::{self as store, Connection, Timestamp};
 

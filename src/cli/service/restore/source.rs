@@ -5,9 +5,9 @@ use std::io::{self, BufRead as _, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 use tempfile::TempDir;
-use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_platform::private;
+use yepiao_server::BackupFolder;
 use yepiao_store as store;
 use yepiao_store::TimeDelta;
 use yepiao_store::upkeep::contents::{self, Contents};

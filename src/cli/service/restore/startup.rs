@@ -1,8 +1,8 @@
 //! Keeps the service from starting on a partly restored PostgreSQL database.
 
-use yepiao_api::Service;
 use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring;
+use yepiao_server::Service;
 use yepiao_store::accounts::audit;
 use yepiao_store::voting::restoration;
 use yepiao_store::{self as store, Connection, StoreError};

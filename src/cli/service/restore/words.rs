@@ -3,9 +3,9 @@
 use std::fmt::Display;
 use std::path::Path;
 
-use yepiao_api::describe_time;
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::upkeep::restoring::{Existing, RestoreError};
+use yepiao_server::describe_time;
 use yepiao_store::upkeep::contents::Contents;
 use yepiao_store::{self as store, DumpError, MigrationError, StoreError, Timestamp};
 

@@ -237,7 +237,7 @@ fn make_first_backup(
     plan: &SetupPlan,
 ) -> Result<(), CommandError> {
     let folder = plan.settings.get("YEPIAO_BACKUP_DIR");
-    let backups = yepiao_api::BackupFolder::new(machine.path(folder));
+    let backups = yepiao_server::BackupFolder::new(machine.path(folder));
     if [backups.list_backups(), backups.list_unused()].iter().flatten().any(|list| !list.is_empty())
     {
         return Ok(());

@@ -4,8 +4,8 @@ use std::net::ToSocketAddrs as _;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Component, Path, PathBuf};
 
-use yepiao_api::{AlertWebhook, Site};
 use yepiao_election::language::{Language, Text};
+use yepiao_server::{AlertWebhook, Site};
 use zeroize::Zeroizing;
 
 use crate::cli::CommandError;

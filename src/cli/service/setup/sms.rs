@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use yepiao_api::{Keys, Provider, ProviderSettings, Sms, SmsError, SmsLevel, SmsSender};
 use yepiao_assembly::message::set::{TemplateSet, template_title};
 use yepiao_assembly::message::signature;
 use yepiao_election::language::Text;
 use yepiao_flows::base::secrets::Secrets;
+use yepiao_server::{Keys, Provider, ProviderSettings, Sms, SmsError, SmsLevel, SmsSender};
 use zeroize::Zeroizing;
 
 use crate::cli::service::backup::read_system_clock;

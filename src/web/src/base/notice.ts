@@ -1,6 +1,6 @@
 /**
  * The lines of a notice between its title and its signature, as the service prints them
- * (`crates/api/src/render/print/notice.rs`).
+ * (`crates/server/src/render/print/notice.rs`).
  */
 
 export interface NoticePart {

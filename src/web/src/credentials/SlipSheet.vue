@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Renders the same slips as crates/api/src/render/print/slips.rs. The stub's QR code holds only the serial number, and
+ * Renders the same slips as crates/server/src/render/print/slips.rs. The stub's QR code holds only the serial number, and
  * is scanned to record delivery.
  */
 import { computed } from 'vue';

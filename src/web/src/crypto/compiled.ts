@@ -1,8 +1,8 @@
 /**
- * Speeds up verification with WebAssembly (`assembly/`). Only {@link Arithmetic} and SHA-256 are replaced, so the same
+ * Speeds up verification with WebAssembly (`wasm/`). Only {@link Arithmetic} and SHA-256 are replaced, so the same
  * code checks the proofs with or without it.
  */
-import code from '../../assembly/index.ts?assembly';
+import code from '../../wasm/index.ts?assembly';
 import { fromHex, hex, same, textOf } from './bytes.ts';
 import {
   encode,
@@ -17,7 +17,7 @@ import type { Arithmetic, Point, PointText, Term } from './group.ts';
 import { digestOfText, useSha256, type Hashing, type Sha256 } from './hash.ts';
 import { Q } from './scalar.ts';
 
-/** The exports of `assembly/curve.ts`, which describes them. */
+/** The exports of `wasm/curve.ts`, which describes them. */
 interface Curve
   extends Record<
     'numbers' | 'free' | 'powersSize' | 'multiplesSize' | 'mostKept' | 'texts',
@@ -38,7 +38,7 @@ interface Curve
   readonly encodeKept: (count: number) => void;
 }
 
-/** The exports of `assembly/sha256.ts`. */
+/** The exports of `wasm/sha256.ts`. */
 interface Hash extends Record<'hashState' | 'inputSize', { readonly value: number }> {
   readonly memory: WebAssembly.Memory;
   readonly beginHash: () => void;

@@ -1,5 +1,5 @@
 /**
- * The verifier's version, which the binary inserts into the page's `<head>` (`crates/api/src/render/pages.rs`). It is
+ * The verifier's version, which the binary inserts into the page's `<head>` (`crates/server/src/render/pages.rs`). It is
  * empty in the raw build output.
  */
 export const VERSION =

@@ -104,7 +104,7 @@ test('prints each sheet of a ballot on a page of its own', async ({ browser }) =
 
 test('a box on the tick list stands apart from the number of the flat before it', async ({ page }) => {
   const styles = ['base', 'doors'].map((name) =>
-    readFileSync(new URL(`../../../../crates/api/src/render/print/styles/${name}.css`, import.meta.url), 'utf8'),
+    readFileSync(new URL(`../../../../crates/server/src/render/print/styles/${name}.css`, import.meta.url), 'utf8'),
   );
   const flats = ['101', '0102', '1201', 'B1201', '1202'].map((room) => `<span>□${room}</span>`).join('');
   await page.setContent(`<style>${styles.join('')}</style><table class="doors ticks"><td>${flats}</td></table>`);

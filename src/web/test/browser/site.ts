@@ -21,7 +21,7 @@ const HEADERS = {
   'Referrer-Policy': 'no-referrer',
 };
 
-/** And to the page that is one file, which names its script and style by their digests itself (`crates/api/src/render/pages.rs`). */
+/** And to the page that is one file, which names its script and style by their digests itself (`crates/server/src/render/pages.rs`). */
 const KEPT = { ...HEADERS, 'Content-Security-Policy': "sandbox allow-downloads allow-scripts; frame-ancestors 'none'" };
 
 /** And to the workers of an audit. */

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The letterhead for printouts rendered in the browser. It matches `crates/api/src/render/print/frame.rs`. */
+/** The letterhead for printouts rendered in the browser. It matches `crates/server/src/render/print/frame.rs`. */
 import { bilingual, t } from '../../i18n/index.ts';
 import { service } from '../service.ts';
 import '../styles/sheet-head.css';

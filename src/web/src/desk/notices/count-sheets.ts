@@ -4,7 +4,7 @@
  */
 const STYLE = /<style>([^]*?)<\/style>/g;
 
-/** A4 without the margins in `crates/api/src/render/print/styles/base.css`. */
+/** A4 without the margins in `crates/server/src/render/print/styles/base.css`. */
 const AS_COLUMNS =
   'body>.page{width:180mm;height:277mm;columns:180mm;column-gap:0;column-fill:auto}.paper+.paper{break-before:column}';
 

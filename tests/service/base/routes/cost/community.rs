@@ -173,7 +173,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         });
     }
 
-    let near_the_end = yepiao_api::http::page::encode_cursor(&[format!("event-{}", flats - 60)]);
+    let near_the_end = yepiao_server::http::page::encode_cursor(&[format!("event-{}", flats - 60)]);
     meter.measure("events_list_events", "near the end", |_| {
         chair.get(&format!("{staff}/events?cursor={near_the_end}")).ok(200);
     });

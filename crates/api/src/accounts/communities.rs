@@ -1,0 +1,324 @@
+//! Communities (小区).
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::unsupported_place::UnsupportedPlace;
+use yepiao_flows::Permission;
+use yepiao_flows::accounts::access::{Caller, OfficeAccess};
+use yepiao_flows::accounts::communities;
+use yepiao_flows::accounts::communities::CommunitySearch;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::upkeep::rehearsals;
+use yepiao_server::http::body::deserialize_nullable;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Body, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PendingAnswer, QueryParams,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
+use yepiao_store::accounts::community;
+use yepiao_store::ids::OfficeId;
+
+/// Query parameters for listing communities.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct CommunitiesQuery {
+    /// Search text for the community's name or address.
+    #[param(max_length = 100)]
+    q: Option<String>,
+    /// Returns only the communities of the subdistrict office with this id.
+    #[param(value_type = Option<String>, max_length = 100)]
+    office: Option<OfficeId>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+/// A community's data.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = AboutCommunity)]
+pub(crate) struct CommunityBody {
+    /// The name by which the community is commonly known.
+    #[schema(min_length = 1, max_length = 60, example = "湖光小区")]
+    name: String,
+    #[schema(min_length = 1, max_length = 200)]
+    address: String,
+    /// The local rule set. `GET /api/v1/public/places` lists them, with what each place allows.
+    /// Changing it also changes the rules of the community's drafts.
+    #[schema(example = "jilin-changchun")]
+    rules: String,
+    /// IANA name of the time zone. If omitted, the current value is kept, which is `Asia/Shanghai`
+    /// for a new community.
+    time_zone: Option<String>,
+    /// The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the
+    /// value is not changed.
+    #[serde(default, deserialize_with = "deserialize_nullable")]
+    #[schema(value_type = Option<String>, format = Date)]
+    group_formed_on: Option<Option<String>>,
+    /// The community's place, if Yepiao has no rule set for it. `rules` must then be `national`, and
+    /// new polls fail with `place_unsupported`. A new community takes it from `address` by default.
+    /// Omit it to keep the current value, or send `null` to clear it.
+    #[serde(default, deserialize_with = "deserialize_nullable")]
+    #[schema(value_type = Option<UnsupportedPlace>)]
+    unsupported_place: Option<Option<UnsupportedPlace>>,
+    /// Send `true` once somebody has read what the place allows. This ends the `check_place` task.
+    #[serde(default)]
+    place_checked: bool,
+}
+
+/// A community.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Community {
+    id: String,
+    name: String,
+    address: String,
+    /// The local rule set.
+    rules: String,
+    /// The community's place, if Yepiao has no rule set for it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    unsupported_place: Option<UnsupportedPlace>,
+    /// IANA name of the time zone.
+    time_zone: String,
+    created_at: Rfc3339,
+    /// The day on which the preparatory group was formed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
+    group_formed_on: Option<String>,
+    /// For a rehearsal: the id of the real community. Missing otherwise.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    rehearsal_of: Option<String>,
+    /// When the rehearsal will be deleted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    wipe_at: Option<Rfc3339>,
+    /// The id of its subdistrict office.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    office: Option<String>,
+}
+
+impl From<community::Community> for Community {
+    fn from(row: community::Community) -> Self {
+        Self {
+            created_at: to_rfc3339(row.created_at),
+            id: row.id.into(),
+            name: row.name,
+            address: row.address,
+            rules: row.rules,
+            unsupported_place: row.unsupported_place,
+            time_zone: row.time_zone,
+            group_formed_on: row.group_formed_on.map(|day| day.to_string()),
+            rehearsal_of: row.rehearsal_of.map(String::from),
+            wipe_at: row.wipe_at.map(to_rfc3339),
+            office: row.office_id.map(String::from),
+        }
+    }
+}
+
+impl From<CommunityBody> for communities::CommunityInput {
+    fn from(body: CommunityBody) -> Self {
+        let CommunityBody {
+            name,
+            address,
+            rules,
+            time_zone,
+            group_formed_on,
+            unsupported_place,
+            place_checked: is_place_checked,
+        } = body;
+        Self {
+            name,
+            address,
+            rules,
+            time_zone,
+            group_formed_on,
+            unsupported_place,
+            is_place_checked,
+        }
+    }
+}
+
+fn community_reply(
+    status: u16,
+    row: community::Community,
+) -> Result<Reply, yepiao_server::http::handler_error::HandlerError> {
+    let version = row.version;
+    Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
+}
+
+fn created_reply(
+    row: community::Community,
+) -> Result<Reply, yepiao_server::http::handler_error::HandlerError> {
+    let location = format!("/api/v1/communities/{}", row.id);
+    Ok(reply::with_header(community_reply(201, row)?, "Location", location))
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_communities: Access::account().read_only(),
+        create_community: Access::operator(),
+        show_community: Access::community(Permission::See).read_only(),
+        update_community: Access::community(Permission::Change),
+        begin_rehearsal: Access::community(Permission::Conduct),
+        end_rehearsal: Access::community(Permission::Conduct),
+        create_in_office: Access::office(),
+    });
+}
+
+/// List communities.
+///
+/// Returns the communities in which the caller has a role, and those of the caller's offices.
+/// Operators get all communities.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities",
+    tag = "communities",
+    operation_id = "list",
+    params(CommunitiesQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Community>)))
+)]
+fn list_communities(
+    call: StaffCall<Caller>,
+    query: QueryParams<CommunitiesQuery>,
+) -> PendingAnswer {
+    call.query(move |ctx, caller| {
+        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+
+        let search = CommunitySearch {
+            words: query.q.as_deref(),
+            office: query.office.as_ref(),
+            community: None,
+        };
+        let rows = communities::page(ctx, caller, &search, &after, limit)?;
+        reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], Community::from))
+    })
+}
+
+/// Create a community.
+///
+/// Only operators may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities",
+    tag = "communities",
+    operation_id = "found",
+    request_body = CommunityBody,
+    responses((
+        status = 201,
+        description = "Created",
+        body = Community,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn create_community(call: StaffCall<Caller>, body: Body<CommunityBody>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, caller| {
+        created_reply(communities::create(ctx, caller, body.read()?.into())?)
+    })
+}
+
+/// Create a community that belongs to a subdistrict office.
+///
+/// Operators, the office's staff and those of its district may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/offices/{office}/communities",
+    tag = "communities",
+    params(OfficePath),
+    request_body = CommunityBody,
+    responses((
+        status = 201,
+        description = "Created",
+        body = Community,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn create_in_office(call: StaffCall<OfficeAccess>, body: Body<CommunityBody>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        created_reply(communities::create_in_office(ctx, access, body.read()?.into())?)
+    })
+}
+
+/// Get a community.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}",
+    tag = "communities",
+    operation_id = "show",
+    params(CommunityPath),
+    responses((
+        status = 200,
+        description = "The community",
+        body = Community,
+        headers(("ETag" = String))
+    ))
+)]
+fn show_community(call: StaffCall) -> PendingAnswer {
+    call.query(move |ctx, access| community_reply(200, communities::get(ctx, access)?))
+}
+
+/// Change a community's data.
+///
+/// Only operators, the chair, and the staff of its subdistrict office or district may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}",
+    tag = "communities",
+    operation_id = "change",
+    params(CommunityPath, ("If-Match" = String, Header, description = "The latest ETag")),
+    request_body = CommunityBody,
+    responses((status = 200, description = "Changed", body = Community, headers(("ETag" = String))))
+)]
+fn update_community(call: StaffCall, body: Body<CommunityBody>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        community_reply(200, communities::update(ctx, access, version?, body.read()?.into())?)
+    })
+}
+
+/// Begin a rehearsal (彩排).
+///
+/// Creates a separate community with the same flats, the same staff and fictional owners. Legal
+/// waiting periods do not apply in it, and it is deleted after a week. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/rehearsal",
+    tag = "communities",
+    operation_id = "rehearse",
+    params(CommunityPath),
+    responses((
+        status = 201,
+        description = "Created",
+        body = Community,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn begin_rehearsal(call: StaffCall) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| created_reply(rehearsals::begin(ctx, access)?))
+}
+
+/// End a rehearsal.
+///
+/// Deletes the community in the URL with all its data. That community must be a rehearsal. Only its
+/// chair may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/rehearsal",
+    tag = "communities",
+    operation_id = "end_rehearsal",
+    params(CommunityPath),
+    responses((status = 204, description = "Deleted"))
+)]
+fn end_rehearsal(call: StaffCall) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        rehearsals::end(ctx, access)?;
+        Ok(reply::no_content())
+    })
+}

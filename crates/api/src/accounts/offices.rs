@@ -1,0 +1,427 @@
+//! Subdistrict offices (街道) and districts (区), their staff, and which communities belong to them.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::accounts::access::{Caller, OfficeAccess};
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::invite;
+use yepiao_flows::accounts::offices::{self, OfficeInput};
+use yepiao_flows::base::fields;
+use yepiao_server::http::{reply, staff_sms};
+use yepiao_server::views::invitations::{Invitation, Link};
+use yepiao_server::views::offices::OfficeView;
+use yepiao_server::{
+    Access, Answer, Body, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams,
+    PendingAnswer, QueryParams, Result, Router, StaffCall, add_routes,
+};
+use yepiao_store::accounts::office::{Office, OfficeAccount};
+use yepiao_store::ids::{AccountId, InvitationId, OfficeId};
+
+/// Path parameters of an office staff account.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct OfficeAccountPath {
+    /// The account's id.
+    #[param(value_type = String)]
+    account: AccountId,
+}
+
+/// Path parameters of an office's invitation.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct OfficeInvitationPath {
+    /// The invitation's id.
+    #[param(value_type = String)]
+    invitation: InvitationId,
+}
+
+/// A new subdistrict office or district.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewOffice {
+    /// `street` or `district`.
+    #[schema(example = "street")]
+    kind: String,
+    #[schema(min_length = 1, max_length = 60, example = "湖滨街道")]
+    name: String,
+    /// The id of a subdistrict office's district.
+    #[schema(value_type = Option<String>)]
+    district: Option<OfficeId>,
+    /// The address where owners can visit the office, up to 200 characters. It is shown to petition
+    /// initiators.
+    address: Option<String>,
+}
+
+/// An office's name, district and address.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct OfficeUpdate {
+    #[schema(min_length = 1, max_length = 60)]
+    name: String,
+    /// The id of the district that a subdistrict office belongs to. If omitted, the office has no
+    /// district.
+    #[schema(value_type = Option<String>)]
+    district: Option<OfficeId>,
+    /// The address, up to 200 characters. Omit it to keep the current address, or send an empty
+    /// string to remove it.
+    address: Option<String>,
+}
+
+/// An office staff account.
+#[derive(Serialize, ToSchema)]
+struct OfficeStaffMember {
+    /// The account's id.
+    account: String,
+    login: String,
+    name: String,
+}
+
+/// An invitation to join an office's staff.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewOfficeInvitation {
+    /// The invited person's name. It is only a label: anyone who has the link can use it under any
+    /// name.
+    #[schema(max_length = 40)]
+    name: Option<String>,
+}
+
+/// The offices whose staff supervise a community.
+#[derive(Serialize, ToSchema)]
+struct OfficesAbove {
+    /// The community's subdistrict office, followed by that office's district. Empty if the
+    /// community has no office.
+    offices: Vec<OfficeView>,
+}
+
+/// The subdistrict office that a community belongs to.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct OfficeAssignment {
+    /// The subdistrict office's id.
+    #[schema(value_type = String)]
+    office: OfficeId,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_offices: Access::account().read_only(),
+        create_office: Access::operator(),
+        show_office: Access::office().read_only(),
+        update_office: Access::operator_in_office(),
+        list_office_staff: Access::office().read_only(),
+        remove_office_staff: Access::operator_in_office(),
+        create_office_reset_link: Access::operator_in_office(),
+        create_office_invitation: Access::operator_in_office(),
+        list_office_invitations: Access::operator_in_office(),
+        withdraw_office_invitation: Access::operator_in_office(),
+        list_offices_above: Access::community(Permission::See).read_only(),
+        assign_office: Access::operator_in_community(),
+        leave_office: Access::operator_in_community(),
+    });
+}
+
+fn office_reply(status: u16, office: &Office) -> Result<Reply> {
+    Ok(reply::with_version(reply::json(status, &OfficeView::from(office))?, office.version))
+}
+
+/// List offices.
+///
+/// Returns the offices that the caller works for, and the subdistrict offices in the caller's
+/// districts. Operators get all offices.
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices",
+    tag = "offices",
+    params(PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<OfficeView>)))
+)]
+fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query(move |ctx, caller| {
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+        let rows = offices::page(ctx, caller, &after, limit)?;
+        reply::json(
+            200,
+            &Page::new(rows, limit, |row| [row.id.to_string()], |row| OfficeView::from(&row)),
+        )
+    })
+}
+
+/// Create a subdistrict office or a district.
+///
+/// Only operators may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/offices",
+    tag = "offices",
+    request_body = NewOffice,
+    responses((
+        status = 201,
+        description = "Created",
+        body = OfficeView,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn create_office(call: StaffCall<Caller>, body: Body<NewOffice>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, caller| {
+        let NewOffice { kind, name, district, address } = body.read()?;
+        let office = offices::create(
+            ctx,
+            caller,
+            fields::parse_enum("kind", &kind)?,
+            OfficeInput { name, district, address },
+        )?;
+        Ok(reply::with_header(
+            office_reply(201, &office)?,
+            "Location",
+            format!("/api/v1/offices/{}", office.id),
+        ))
+    })
+}
+
+/// Get an office.
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices/{office}",
+    tag = "offices",
+    params(OfficePath),
+    responses((
+        status = 200,
+        description = "The office",
+        body = OfficeView,
+        headers(("ETag" = String))
+    ))
+)]
+fn show_office(call: StaffCall<OfficeAccess>) -> PendingAnswer {
+    call.query(move |_, access| office_reply(200, access.office()))
+}
+
+/// Change an office's name, district or address.
+///
+/// Only operators may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/offices/{office}",
+    tag = "offices",
+    params(OfficePath, ("If-Match" = String, Header, description = "The latest ETag")),
+    request_body = OfficeUpdate,
+    responses((
+        status = 200,
+        description = "Changed",
+        body = OfficeView,
+        headers(("ETag" = String))
+    ))
+)]
+fn update_office(call: StaffCall<OfficeAccess>, body: Body<OfficeUpdate>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let version = version?;
+        let OfficeUpdate { name, district, address } = body.read()?;
+        let office =
+            offices::update(ctx, access, version, OfficeInput { name, district, address })?;
+        office_reply(200, &office)
+    })
+}
+
+/// List an office's staff.
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices/{office}/staff",
+    tag = "offices",
+    params(OfficePath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, ordered by account",
+        body = inline(Page<OfficeStaffMember>)
+    ))
+)]
+fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+        let rows = offices::staff_page(ctx, access, &after, limit)?;
+        let to_view = |OfficeAccount { id, login, name }| OfficeStaffMember {
+            account: id.into(),
+            login,
+            name,
+        };
+        reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], to_view))
+    })
+}
+
+/// Remove an account from an office's staff.
+///
+/// This takes effect immediately in all its communities. Only operators may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/offices/{office}/staff/{account}",
+    tag = "offices",
+    params(OfficePath, OfficeAccountPath),
+    responses((status = 204, description = "Removed"))
+)]
+fn remove_office_staff(
+    call: StaffCall<OfficeAccess>,
+    path: PathParams<OfficeAccountPath>,
+) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        offices::remove_staff(ctx, access, &path.account)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Create a password reset link for an office staff member.
+///
+/// Only operators may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/offices/{office}/staff/{account}/reset",
+    tag = "offices",
+    params(OfficePath, OfficeAccountPath),
+    responses((status = 201, description = "The link", body = Link))
+)]
+async fn create_office_reset_link(
+    call: StaffCall<OfficeAccess>,
+    path: PathParams<OfficeAccountPath>,
+) -> Answer {
+    let service = call.shared_service();
+    let account = path.account.clone();
+    let link = call.write_reply(NO_BODY, move |ctx, access| {
+        reply::json(
+            201,
+            &Link::new(&service, invite::create_office_reset(ctx, access, &path.account)?),
+        )
+    });
+    staff_sms::send_reset_link(&call, link.await?, account).await
+}
+
+/// Invite somebody to join an office's staff.
+///
+/// They become a supervisor of all the office's communities, including those added later. Only
+/// operators may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/offices/{office}/invitations",
+    tag = "offices",
+    params(OfficePath),
+    request_body = NewOfficeInvitation,
+    responses((status = 201, description = "The link", body = Link))
+)]
+fn create_office_invitation(
+    call: StaffCall<OfficeAccess>,
+    body: Body<NewOfficeInvitation>,
+) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        reply::json(
+            201,
+            &Link::new(&service, invite::create_for_office(ctx, access, body.read()?.name)?),
+        )
+    })
+}
+
+/// List an office's invitations, without their links.
+///
+/// Only operators may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/offices/{office}/invitations",
+    tag = "offices",
+    params(OfficePath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>)))
+)]
+fn list_office_invitations(
+    call: StaffCall<OfficeAccess>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+        let rows = invite::office_page(ctx, access, &after, limit)?;
+        reply::json(
+            200,
+            &Page::new(
+                rows,
+                limit,
+                |row| [row.id.to_string()],
+                |row| Invitation::new(row, ctx.now),
+            ),
+        )
+    })
+}
+
+/// Withdraw an office's unused invitation.
+///
+/// Only operators may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/offices/{office}/invitations/{invitation}",
+    tag = "offices",
+    params(OfficePath, OfficeInvitationPath),
+    responses((status = 204, description = "Withdrawn"))
+)]
+fn withdraw_office_invitation(
+    call: StaffCall<OfficeAccess>,
+    path: PathParams<OfficeInvitationPath>,
+) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        invite::withdraw_from_office(ctx, access, &path.invitation)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Get the offices whose staff supervise a community.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/office",
+    tag = "offices",
+    params(CommunityPath),
+    responses((status = 200, description = "The offices", body = OfficesAbove))
+)]
+fn list_offices_above(call: StaffCall) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        reply::json(
+            200,
+            &OfficesAbove {
+                offices: offices::list_supervising_offices(ctx, access)?
+                    .iter()
+                    .map(OfficeView::from)
+                    .collect(),
+            },
+        )
+    })
+}
+
+/// Assign a community to a subdistrict office.
+///
+/// The staff of its earlier office lose their access immediately. Only operators may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/office",
+    tag = "offices",
+    params(CommunityPath),
+    request_body = OfficeAssignment,
+    responses((status = 204, description = "Changed"))
+)]
+fn assign_office(call: StaffCall, body: Body<OfficeAssignment>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        offices::assign_community(ctx, access, Some(&body.read()?.office))?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Remove a community from its subdistrict office.
+///
+/// Only operators may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/office",
+    tag = "offices",
+    params(CommunityPath),
+    responses((status = 204, description = "It belongs to no office"))
+)]
+fn leave_office(call: StaffCall) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        offices::assign_community(ctx, access, None)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,129 @@
+//! Routes for reading the sign-in log and ending the caller's other sessions.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::accounts::access::Caller;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::session;
+use yepiao_flows::accounts::sign_in_log::{self, LoggedSignIn, Origin, SignInEvent};
+use yepiao_flows::base::fields;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Result, Rfc3339, Router,
+    SearchQuery, StaffCall, add_routes, to_rfc3339,
+};
+
+/// An entry in the sign-in log.
+#[derive(Serialize, ToSchema)]
+struct SignInEntry {
+    id: String,
+    at: Rfc3339,
+    /// The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+    /// A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
+    /// More kinds may be added later.
+    event: SignInEvent,
+    /// The login name. Missing if it did not match any account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    login: Option<String>,
+    /// The network address.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    address: Option<String>,
+    /// The beginning of the client's `User-Agent`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    client: Option<String>,
+    /// Whether this sign-in started the caller's current session.
+    current: bool,
+}
+
+impl From<LoggedSignIn> for SignInEntry {
+    fn from(
+        LoggedSignIn {
+            id,
+            at,
+            event,
+            login,
+            origin: Origin { address, client },
+            is_current
+        }: LoggedSignIn,
+    ) -> Self {
+        Self { id, at: to_rfc3339(at), event, login, address, client, current: is_current }
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_own_sign_ins: Access::account(),
+        end_other_sessions: Access::account(),
+        list_sign_ins: Access::operator(),
+    });
+}
+
+fn page_reply(entries: Vec<LoggedSignIn>, limit: i64) -> Result<Reply> {
+    reply::json(200, &Page::new(entries, limit, |entry| [entry.id.clone()], SignInEntry::from))
+}
+
+/// List the sign-ins, failures and lock-outs of the caller's account.
+///
+/// They are kept for six months.
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/sign-ins",
+    tag = "me",
+    params(PageQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<SignInEntry>)
+    ))
+)]
+fn list_own_sign_ins(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query(move |ctx, caller| {
+        let [before] = query.after_key()?;
+        let limit = query.fetch_limit()?;
+        page_reply(sign_in_log::own_page(ctx, caller, &before, limit)?, limit)
+    })
+}
+
+/// End the caller's other sessions.
+///
+/// The account's other browsers are no longer trusted, so they need a code again. API tokens stay
+/// valid.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/me/other-sessions",
+    tag = "me",
+    responses((status = 204, description = "Ended"))
+)]
+fn end_other_sessions(call: StaffCall<Caller>) -> PendingAnswer {
+    call.write(NO_BODY, |ctx, caller| {
+        session::end_others(ctx, caller)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// List the sign-ins, failures and lock-outs of all accounts.
+///
+/// Use `q` to filter by exact login name. Only operators may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/system/sign-ins",
+    tag = "system",
+    params(SearchQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<SignInEntry>)
+    ))
+)]
+fn list_sign_ins(call: StaffCall<Caller>, query: QueryParams<SearchQuery>) -> PendingAnswer {
+    call.query(move |ctx, caller| {
+        let login = fields::query("q", query.q.as_deref())?;
+        let page = query.page();
+        let [before] = page.after_key()?;
+        let limit = page.fetch_limit()?;
+        page_reply(sign_in_log::page(ctx, caller, login.as_deref(), &before, limit)?, limit)
+    })
+}

@@ -1,0 +1,65 @@
+//! Warnings about staff accounts that a community's supervisors should review.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::accounts::warnings;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Callers, CommunityPath, PendingAnswer, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
+};
+
+/// The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
+#[derive(Serialize, ToSchema)]
+struct AccountWarnings {
+    /// Staff other than the caller who viewed phone numbers 30 times within 24 hours during the
+    /// last seven days.
+    many_looks: Vec<ManyLooks>,
+    /// The names of the chairs and members whose term has ended.
+    outlived: Vec<String>,
+}
+
+/// A staff member who viewed an unusual amount of personal data.
+#[derive(Serialize, ToSchema)]
+struct ManyLooks {
+    name: String,
+    /// The number of times they viewed personal data in the last seven days.
+    count: i64,
+    /// The start of the 24-hour period that triggered the warning.
+    began_at: Rfc3339,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_account_warnings: Access::community(Permission::See).described_as(Callers::Supervisors).read_only(),
+    });
+}
+
+/// List accounts with frequent access to personal data or an expired term.
+///
+/// Only supervisors may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/account-warnings",
+    tag = "staff",
+    params(CommunityPath),
+    responses((status = 200, description = "The accounts", body = AccountWarnings))
+)]
+fn show_account_warnings(call: StaffCall) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let warnings::Warnings { many_looks, outlived } = warnings::load(ctx, access)?;
+        let to_view = |looks: warnings::ManyLooks| ManyLooks {
+            name: looks.name,
+            count: looks.count,
+            began_at: to_rfc3339(looks.began_at),
+        };
+        reply::json(
+            200,
+            &AccountWarnings {
+                many_looks: many_looks.into_iter().map(to_view).collect(),
+                outlived,
+            },
+        )
+    })
+}

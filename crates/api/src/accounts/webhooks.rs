@@ -1,0 +1,175 @@
+//! The webhooks of a community, which only the operator manages.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::webhooks::{self, ListedWebhook};
+use yepiao_server::http::reply;
+use yepiao_server::outside::gateway::parse_webhook_url;
+use yepiao_server::{
+    Access, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
+use yepiao_store::ids::WebhookId;
+use zeroize::Zeroizing;
+
+/// Path parameters of a webhook.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct WebhookPath {
+    /// The webhook's id.
+    #[param(value_type = String)]
+    webhook: WebhookId,
+}
+
+/// A request to create a webhook.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewWebhook {
+    /// Where to post events. It must use HTTPS, unless its host is `localhost`, `127.0.0.1` or a
+    /// container's name.
+    #[schema(value_type = String, min_length = 1, max_length = 2000)]
+    url: Zeroizing<String>,
+}
+
+/// A new webhook.
+#[derive(Serialize, ToSchema)]
+struct CreatedWebhook {
+    id: String,
+    /// The receiver checks signatures with this secret, which begins with `whsec_`. It cannot be
+    /// shown again.
+    secret: String,
+}
+
+/// A webhook and the state of its deliveries.
+#[derive(Serialize, ToSchema)]
+struct Webhook {
+    id: String,
+    /// The URL's scheme, host and port. The rest is not shown, because it may hold a secret.
+    origin: String,
+    created_at: Rfc3339,
+    /// The number of events that have not been delivered yet.
+    waiting: i64,
+    /// Missing unless the last attempt failed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    failure: Option<WebhookFailure>,
+}
+
+/// The failed attempts since the last delivery.
+#[derive(Serialize, ToSchema)]
+struct WebhookFailure {
+    /// Why the last attempt failed, such as `HTTP 503`.
+    cause: String,
+    since: Rfc3339,
+    attempts: i64,
+    /// Missing if the receiver has stopped the webhook by answering 410.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    retry_at: Option<Rfc3339>,
+}
+
+impl From<ListedWebhook> for Webhook {
+    fn from(ListedWebhook { webhook, waiting }: ListedWebhook) -> Self {
+        let failure =
+            webhook.failure.zip(webhook.failing_since).map(|(cause, since)| WebhookFailure {
+                cause,
+                since: to_rfc3339(since),
+                attempts: webhook.failures,
+                retry_at: webhook.due_at.map(to_rfc3339),
+            });
+
+        Self {
+            id: webhook.id.into(),
+            origin: webhook.origin,
+            created_at: to_rfc3339(webhook.created_at),
+            waiting,
+            failure,
+        }
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        create_webhook: Access::operator_in_community(),
+        list_webhooks: Access::operator_in_community(),
+        retry_webhook: Access::operator_in_community(),
+        delete_webhook: Access::operator_in_community(),
+    });
+}
+
+/// Create a webhook.
+///
+/// The service posts each later event of the community to the URL, in order and at least once. It
+/// signs them according to Standard Webhooks, and does not follow redirects.
+///
+/// The secret is shown once. If the response is lost, repeat the request with the same
+/// `Idempotency-Key`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/webhooks",
+    tag = "events",
+    params(CommunityPath),
+    request_body = NewWebhook,
+    responses((status = 201, description = "The webhook and its secret", body = CreatedWebhook))
+)]
+fn create_webhook(call: StaffCall, body: Body<NewWebhook>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let url = parse_webhook_url(&body.read()?.url)?;
+        let (id, secret) = webhooks::create(ctx, access, url)?;
+
+        reply::json(201, &CreatedWebhook { id: id.into(), secret: secret.to_string() })
+    })
+}
+
+/// List a community's webhooks.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/webhooks",
+    tag = "events",
+    params(CommunityPath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Webhook>)))
+)]
+fn list_webhooks(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let [after] = query.after_key()?;
+        let limit = query.fetch_limit()?;
+
+        let fetched = webhooks::page(ctx, access, &after, limit)?;
+        let key = |listed: &ListedWebhook| [listed.webhook.id.to_string()];
+        reply::json(200, &Page::new(fetched, limit, key, Webhook::from))
+    })
+}
+
+/// Retry a failing webhook now.
+///
+/// This also restarts a webhook whose receiver answered 410. Delivery continues with the event that
+/// failed.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/webhooks/{webhook}/retry",
+    tag = "events",
+    params(CommunityPath, WebhookPath),
+    responses((status = 204, description = "The next attempt is due"))
+)]
+fn retry_webhook(call: StaffCall, path: PathParams<WebhookPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        webhooks::retry(ctx, access, &path.webhook)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Delete a webhook.
+///
+/// Events that it has not delivered remain in the feed.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/webhooks/{webhook}",
+    tag = "events",
+    params(CommunityPath, WebhookPath),
+    responses((status = 204, description = "Deleted"))
+)]
+fn delete_webhook(call: StaffCall, path: PathParams<WebhookPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        webhooks::delete(ctx, access, &path.webhook)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,393 @@
+//! Staff routes for the community's notice board (公告栏).
+
+mod log;
+mod public;
+mod views;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::board::EntryKind;
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::relay::Enterer;
+use yepiao_assembly::spelling::mention::Person;
+use yepiao_flows::accounts::{communities, relay};
+use yepiao_flows::base::fields;
+use yepiao_flows::governance::board::{self, FinalCost, NewEntry, PollChange, PollNews};
+use yepiao_flows::governance::duties;
+use yepiao_flows::voting::shares;
+use yepiao_flows::{Error, Permission};
+use yepiao_server::http::reply;
+use yepiao_server::render::print::board::{render_entry, render_stair_poster};
+use yepiao_server::views::agenda::{Annex, convert_all};
+use yepiao_server::{
+    Access, Body, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, StaffCall,
+    add_routes,
+};
+use yepiao_store::TextEnum as _;
+use yepiao_store::ids::{BoardEntryId, PollId};
+
+use crate::governance::board::views::{
+    BoardAccounts, BoardEntry, BoardFeedItem, BoardPeriod, BoardQuery, EntryPath, LastAccounts,
+};
+
+/// The size limit of a request body. The longest allowed text fits even if every character is
+/// escaped.
+const MAX_ENTRY_BYTES: usize = 256 * 1024;
+const MAX_NUMBERS_SHOWN: usize = 10;
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_board: Access::community(Permission::See).read_only(),
+        post_entry: Access::community(Permission::Prepare),
+        preview_entry: Access::community(Permission::Prepare).changing_nothing(),
+        show_board_defaults: Access::community(Permission::Prepare).read_only(),
+        print_stair_poster: Access::community(Permission::See),
+        show_entry: Access::community(Permission::See).read_only(),
+        print_entry: Access::community(Permission::See),
+    });
+    // Register these routes first, because `checkpoint` and `log` would also match as entry ids.
+    log::routes(router);
+    public::routes(router);
+}
+
+/// A new entry for the notice board.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewBoardEntry {
+    #[schema(value_type = EntryKind)]
+    kind: String,
+    #[schema(min_length = 1, max_length = 200, example = "停水通知")]
+    title: String,
+    /// The text, with one paragraph per line. The service adds greeting, signature and date. May be
+    /// empty if the entry has `annexes`, `accounts` or `final_sum`.
+    #[serde(default)]
+    #[schema(max_length = 20000)]
+    text: String,
+    /// The body that signs the entry. The default is the owners' committee. If the caller does not
+    /// represent that body, the entry is marked as entered on its behalf (代录).
+    #[schema(value_type = Option<Convener>)]
+    signer: Option<String>,
+    /// The period that the entry covers. Required for the kind `accounts`.
+    period: Option<BoardPeriod>,
+    /// Files that were uploaded as attachments. The kind `accounts` needs at least one.
+    #[serde(default)]
+    annexes: Vec<Annex>,
+    /// The id of an entry of the same kind that this one replaces. The result of a consultation
+    /// cannot be replaced.
+    #[schema(value_type = Option<String>)]
+    corrects: Option<BoardEntryId>,
+    /// Only for the kind `accounts`. The opening balance must match the closing balance of the
+    /// previous period.
+    accounts: Option<BoardAccounts>,
+    /// Only for the kind `fund`: the final cost of a project that the owners approved. The entry
+    /// then shows each unit's share.
+    final_sum: Option<NewFinalCost>,
+    /// The cancellations and delays that the entry announces. Posting it completes the
+    /// corresponding tasks to notify the owners. The default is the polls whose titles the entry
+    /// quotes in 《》, if it also contains 取消 (cancelled) or 推迟 (delayed).
+    #[schema(max_items = 20)]
+    poll_news: Option<Vec<NewPollNews>>,
+}
+
+/// A change to a poll that a board entry announces.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewPollNews {
+    /// The poll's id.
+    #[schema(value_type = String)]
+    poll: PollId,
+    /// What has happened to the poll.
+    change: PollChange,
+}
+
+impl From<NewPollNews> for PollNews {
+    fn from(NewPollNews { poll, change }: NewPollNews) -> Self {
+        Self { poll, change }
+    }
+}
+
+/// The final cost of a project that the owners approved.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewFinalSum)]
+struct NewFinalCost {
+    /// The id of the poll that approved the project. Its result must be final.
+    #[schema(value_type = String)]
+    poll: PollId,
+    /// The index of the item on the poll's agenda, from 0.
+    item: u16,
+    /// The final cost in fen (0.01 yuan). It can exceed the approved amount only with `above_vote`.
+    amount: u64,
+    /// Set to true to post a cost above the approved amount. The entry and its cost shares then
+    /// show the excess.
+    #[serde(default)]
+    above_vote: bool,
+}
+
+impl NewBoardEntry {
+    fn parse(self) -> Result<NewEntry, Error> {
+        let defaults =
+            NewEntry::new(fields::parse_enum("kind", &self.kind)?, self.title, self.text);
+        Ok(NewEntry {
+            signer: self
+                .signer
+                .map(|word| fields::parse_enum("signer", &word))
+                .transpose()?
+                .unwrap_or(defaults.signer),
+            period: self.period.as_ref().map(BoardPeriod::parse).transpose()?,
+            annexes: convert_all(self.annexes),
+            corrects: self.corrects,
+            accounts: self.accounts.map(Into::into),
+            final_sum: self.final_sum.map(|NewFinalCost { poll, item, amount, above_vote }| {
+                FinalCost { poll, item, amount, may_exceed_vote: above_vote }
+            }),
+            poll_news: self.poll_news.map(convert_all),
+            ..defaults
+        })
+    }
+}
+
+/// A draft entry to check before posting.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct BoardWords {
+    /// The entry's title and text.
+    text: String,
+}
+
+/// Details that the author should review before posting an entry.
+#[derive(Serialize, ToSchema)]
+struct BoardPreview {
+    /// The first 10 phone, ID and bank card numbers in the text, as they are written there.
+    numbers: Vec<String>,
+}
+
+/// Default values for a new entry.
+#[derive(Serialize, ToSchema)]
+struct BoardDefaults {
+    /// The suggested signer.
+    signer: Convener,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    last_accounts: Option<LastAccounts>,
+    /// The period whose accounts are due. Missing if none are.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    due_accounts: Option<BoardPeriod>,
+    /// The approved projects whose final cost can be split between the units.
+    works: Vec<ApprovedProject>,
+    /// The signers that the caller does not represent.
+    relayed: Vec<RelayedSigner>,
+    /// The subdistrict office's name as it appears in a signature.
+    street_signature: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    adopted_rules: Option<AdoptedRules>,
+}
+
+/// A draft entry with all rules that polls have adopted since the rules were last posted.
+#[derive(Serialize, ToSchema)]
+struct AdoptedRules {
+    title: String,
+    text: String,
+}
+
+/// A signer on whose behalf the caller would post (代录), and the caller's role as shown on the
+/// entry.
+#[derive(Serialize, ToSchema)]
+struct RelayedSigner {
+    signer: Convener,
+    by: Enterer,
+}
+
+/// A project whose cost was approved in a poll with a final result.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CarriedWork)]
+struct ApprovedProject {
+    poll: String,
+    poll_title: String,
+    /// The index of the item on the poll's agenda, from 0.
+    item: usize,
+    /// The title of the agenda item, or the name of the winning bid.
+    name: String,
+    /// The approved amount in fen (0.01 yuan).
+    voted_sum: u64,
+}
+
+/// List the entries of the notice board, including the notices of the community's polls.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board",
+    tag = "notices",
+    params(CommunityPath, BoardQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<BoardFeedItem>)
+    ))
+)]
+fn list_board(call: StaffCall, query: QueryParams<BoardQuery>) -> PendingAnswer {
+    call.query(move |ctx, access| reply::json(200, &query.load_page(ctx, access.community())?))
+}
+
+/// Post an entry on the board.
+///
+/// The entry is public immediately and cannot be edited. To correct it, post a new entry with
+/// `corrects`.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/board",
+    tag = "notices",
+    params(CommunityPath),
+    request_body = NewBoardEntry,
+    responses((
+        status = 201,
+        description = "Posted",
+        body = BoardEntry,
+        headers(("Location" = String))
+    ))
+)]
+fn post_entry(
+    call: StaffCall,
+    path: PathParams<CommunityPath>,
+    body: Body<NewBoardEntry, MAX_ENTRY_BYTES>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let entry = board::post_staff_entry(ctx, access, body.read()?.parse()?)?;
+        let location = format!("/api/v1/communities/{}/board/{}", path.community, entry.row.id);
+        Ok(reply::with_header(
+            reply::json(201, &BoardEntry::new(ctx, entry)?)?,
+            "Location",
+            location,
+        ))
+    })
+}
+
+/// Find the phone, ID and bank card numbers in a text before it is posted.
+///
+/// Nothing is stored. Only an ID card number prevents posting, because a notice may legitimately
+/// include an office's phone number or bank account.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/board/preview",
+    tag = "notices",
+    params(CommunityPath),
+    request_body = BoardWords,
+    responses((status = 200, description = "What was found", body = BoardPreview))
+)]
+fn preview_entry(call: StaffCall, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> PendingAnswer {
+    call.query(move |_, _| {
+        let BoardWords { text } = body.read()?;
+        let found =
+            Person::default().find_in(&text).into_iter().filter_map(|(_, bytes)| text.get(bytes));
+        reply::json(
+            200,
+            &BoardPreview { numbers: found.take(MAX_NUMBERS_SHOWN).map(str::to_owned).collect() },
+        )
+    })
+}
+
+/// Get default values for a new entry: the signer, the latest accounts and the approved projects.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board/defaults",
+    tag = "notices",
+    params(CommunityPath),
+    responses((status = 200, description = "Default values for a new entry", body = BoardDefaults))
+)]
+fn show_board_defaults(call: StaffCall) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let works = shares::list_approved_costs(ctx, access.community())?.into_iter().map(
+            |(poll, poll_title, cost)| ApprovedProject {
+                poll: poll.into(),
+                poll_title,
+                item: cost.item,
+                name: cost.name,
+                voted_sum: cost.amount,
+            },
+        );
+        let works = works.collect();
+
+        let mut relayed = Vec::new();
+        for &signer in Convener::ALL {
+            let mark =
+                relay::find(ctx, access.community(), &access.caller().account, signer.into())?;
+            relayed.extend(mark.map(|by| RelayedSigner { signer, by }));
+        }
+
+        let signer = board::suggest_signer(ctx, access.community())?;
+        let community = communities::get(ctx, access)?;
+        let last_accounts = LastAccounts::find(ctx, access.community())?;
+        let street_signature = relay::resolve_signer_name(ctx, &community, Convener::StreetOffice)?;
+        let due_accounts = duties::find_due_accounts(ctx, &community)?.map(BoardPeriod::from);
+        let adopted_rules = duties::find_unposted_rules(ctx, &community.id)?
+            .map(|(title, text)| AdoptedRules { title, text });
+
+        reply::json(
+            200,
+            &BoardDefaults {
+                signer,
+                last_accounts,
+                due_accounts,
+                works,
+                relayed,
+                street_signature,
+                adopted_rules,
+            },
+        )
+    })
+}
+
+/// Get a poster for the stairwells, with the QR code of the community's page and the fingerprint of
+/// its key.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board/poster",
+    tag = "notices",
+    params(CommunityPath),
+    responses((
+        status = 200,
+        description = "HTML, one A4 page",
+        body = String,
+        content_type = "text/html"
+    ))
+)]
+fn print_stair_poster(call: StaffCall) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query(move |ctx, access| {
+        let community = communities::get(ctx, access)?;
+        Ok(reply::page(&render_stair_poster(ctx, &service, &community)?.to_html()))
+    })
+}
+
+/// Get an entry of the board.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board/{entry}",
+    tag = "notices",
+    params(EntryPath),
+    responses((status = 200, description = "The entry", body = BoardEntry))
+)]
+fn show_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let entry = board::load_entry(ctx, access.community(), &path.entry)?;
+        reply::json(200, &BoardEntry::new(ctx, entry)?)
+    })
+}
+
+/// Get an entry as A4 pages to print.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/board/{entry}/print",
+    tag = "notices",
+    params(EntryPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+fn print_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query(move |ctx, access| {
+        let community = communities::get(ctx, access)?;
+        let entry = board::load_entry(ctx, access.community(), &path.entry)?;
+        Ok(reply::page(&render_entry(ctx, &service, &community, &entry)?.to_html()))
+    })
+}

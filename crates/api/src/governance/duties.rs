@@ -1,0 +1,59 @@
+//! Routes that mark a legal duty as done (a tick) or remove the mark. `/api/v1/work` lists the
+//! duties.
+
+use serde::Deserialize;
+use yepiao_flows::Permission;
+use yepiao_flows::governance::duties;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
+};
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        tick_duty: Access::community(Permission::SeeFiling),
+        untick_duty: Access::community(Permission::SeeFiling),
+    });
+}
+
+/// Path parameters of a duty.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct DutyPath {
+    /// The kind of duty: the field `duty` in `/api/v1/work`.
+    duty: String,
+    /// The field `subject` of the same duty in `/api/v1/work`.
+    subject: String,
+}
+
+/// Mark a duty as done.
+///
+/// The duty must be open and have `takes_tick` set. The committee and the supervisor have separate
+/// lists, and each marks only its own.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
+    tag = "meetings",
+    params(CommunityPath, DutyPath),
+    responses((status = 204, description = "Marked as done"))
+)]
+fn tick_duty(call: StaffCall, path: PathParams<DutyPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        duties::tick_duty(ctx, access, &path.duty, &path.subject)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Mark a duty as not done.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
+    tag = "meetings",
+    params(CommunityPath, DutyPath),
+    responses((status = 204, description = "The duty is open again"))
+)]
+fn untick_duty(call: StaffCall, path: PathParams<DutyPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        duties::untick_duty(ctx, access, &path.duty, &path.subject)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,49 @@
+//! Lets staff publish a reply from the property company.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::governance::issues::{approval, handle};
+use yepiao_server::http::reply;
+use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
+
+use crate::governance::issues::{IssuePath, parse_number};
+
+/// The reply to publish.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct ReplyApproval {
+    /// Its position among the issue's replies, from 1.
+    #[schema(minimum = 1)]
+    reply: i64,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        approve_issue_reply: Access::community(Permission::HandleIssues),
+    });
+}
+
+/// Publish a reply that awaits approval.
+///
+/// Read it first with `POST …/look`. To reject it, take it down. Nothing changes if the reply is
+/// already public or was taken down. Only the chair, members and supervisors may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/issues/{issue}/approvals",
+    tag = "issues",
+    params(IssuePath),
+    request_body = ReplyApproval,
+    responses((status = 204, description = "The reply no longer awaits approval"))
+)]
+fn approve_issue_reply(
+    call: StaffCall,
+    path: PathParams<IssuePath>,
+    body: Body<ReplyApproval>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, staff| {
+        let row = handle::lock_issue(ctx, &staff.into(), parse_number(&path.issue)?)?;
+        approval::approve_reply(ctx, staff, row, body.read()?.reply)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,82 @@
+//! The property company's accounts. They are invited like staff, with the role `property_company`.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::governance::issues::company;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
+    Router, StaffCall, add_routes,
+};
+use yepiao_store::accounts::company_staff::CompanyAccount;
+use yepiao_store::ids::AccountId;
+
+/// Path parameters of an account of the property company.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct CompanyAccountPath {
+    /// The account's id.
+    #[param(value_type = String)]
+    account: AccountId,
+}
+
+/// An account of an employee of the property company.
+#[derive(Serialize, ToSchema)]
+struct CompanyStaffMember {
+    /// The account's id.
+    account: String,
+    login: String,
+    name: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_company_staff: Access::community(Permission::SeeStaff).read_only(),
+        remove_company_staff: Access::community(Permission::Staff),
+    });
+}
+
+/// List the property company's accounts.
+///
+/// Canvassers may not use this endpoint.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/company-staff",
+    tag = "staff",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, ordered by account",
+        body = inline(Page<CompanyStaffMember>)
+    ))
+)]
+fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+        let rows = company::list_accounts(ctx, access, &after, limit)?;
+        let to_item = |CompanyAccount { id, login, name }: CompanyAccount| CompanyStaffMember {
+            account: id.into(),
+            login,
+            name,
+        };
+        reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], to_item))
+    })
+}
+
+/// Remove an account from the property company.
+///
+/// This takes effect immediately. Only the chair and operators may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/company-staff/{account}",
+    tag = "staff",
+    params(CommunityPath, CompanyAccountPath),
+    responses((status = 204, description = "Removed"))
+)]
+fn remove_company_staff(call: StaffCall, path: PathParams<CompanyAccountPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        company::remove_account(ctx, access, &path.account)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,394 @@
+//! Routes for handling issues. The chair, members and supervisors handle all issues; the property
+//! company only those assigned to it.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::access::IssueAccess;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::base::fields;
+use yepiao_flows::governance::issues::handle::{self, Assignment, ReplyInput};
+use yepiao_flows::governance::issues::links::{self, Link};
+use yepiao_flows::governance::issues::{self, IssueProgress, ReporterDetail};
+use yepiao_flows::{Context, Permission};
+use yepiao_server::http::reply;
+use yepiao_server::views::law::DueDay;
+use yepiao_server::views::own_statements::HeldReply;
+use yepiao_server::{
+    Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
+    QueryParams, Result, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+};
+use yepiao_store::governance::issue::Issue;
+use yepiao_store::ids::{FileId, NamedListId};
+
+use crate::governance::issues::{
+    IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number,
+};
+
+/// Path parameters of an issue's photo.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct IssuePhotoPath {
+    /// The issue's number.
+    #[param(value_type = i64, minimum = 1)]
+    issue: String,
+    /// The photo's id.
+    #[param(value_type = String)]
+    picture: FileId,
+}
+
+/// Query parameters of the list of issues.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct IssueQuery {
+    /// The id of a consultation. If given, only the objections to that consultation are returned.
+    #[param(value_type = Option<String>)]
+    list: Option<NamedListId>,
+    /// `true` lists only closed issues. `false` lists the others, and for staff also those with a
+    /// reply that awaits approval.
+    closed: Option<bool>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+/// An issue as the staff and the property company see it.
+#[derive(Serialize, ToSchema)]
+#[schema(as = HandledIssue)]
+struct StaffIssue {
+    #[serde(flatten)]
+    public: PublicIssue,
+    /// The reporter's masked name, for example `王**`. The property company does not get it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    name: Option<String>,
+    /// When the reporter last added to the text, if they did.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    added_at: Option<Rfc3339>,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+}
+
+/// A page of issues, with the counts for all pages.
+#[derive(Serialize, ToSchema)]
+#[schema(as = HandledIssues)]
+struct StaffIssuePage {
+    #[serde(flatten)]
+    #[schema(inline)]
+    page: Page<StaffIssue>,
+    count: IssueCounts,
+}
+
+/// The reporter's details and text. The property company gets empty strings for details that the
+/// reporter did not share.
+#[derive(Serialize, ToSchema)]
+struct IssueDetails {
+    name: String,
+    room: String,
+    contact: String,
+    /// The issue's text, including anything that the reporter added later.
+    text: String,
+    /// Whether the reporter was signed in as an owner. If not, `name`, `room` and `contact` are
+    /// unverified.
+    signed_in: bool,
+    /// The details that the reporter agreed to share with the property company.
+    shares: Vec<ReporterDetail>,
+    /// The ids of the photos.
+    photos: Vec<String>,
+    /// The replies that await approval.
+    held_replies: Vec<HeldReply>,
+    /// The deadline that applies if the issue disputes information which the property company has
+    /// disclosed. Missing unless local law sets such a deadline.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    disclosure_due: Option<DueDay>,
+}
+
+/// The summary, responsible party and deadline of an issue. All three are published.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct IssueAssignment {
+    /// A summary without names.
+    #[schema(min_length = 1, max_length = 200, example = "8 栋屋顶漏水")]
+    summary: String,
+    /// The responsible party: `party_branch` (党支部), `residents_committee` (居委会),
+    /// `owners_committee` (业委会) or `property_company` (物业). An objection to a list cannot be
+    /// assigned to the property company.
+    #[schema(example = "property_company")]
+    party: String,
+    /// The deadline for the answer. Omit it to keep the current deadline, which is initially
+    /// calculated from the local rules. That first deadline stays public.
+    #[schema(format = Date)]
+    due: Option<String>,
+}
+
+/// A progress report or the final answer.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewIssueReply {
+    #[schema(min_length = 1, max_length = 2000)]
+    text: String,
+    /// The party that gives the reply. The default is the responsible party. The property company
+    /// can reply only in its own name. If staff enter a reply on behalf of another party, it is
+    /// marked as relayed (代录).
+    party: Option<String>,
+    /// Whether this reply closes the issue. For an objection to a list, closed means answered.
+    #[serde(default)]
+    closes: bool,
+}
+
+/// A meeting, consultation or poll of the same community that resulted from an issue.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewIssueLink {
+    /// `meeting`, `list` or `poll`.
+    #[schema(example = "list")]
+    kind: String,
+    id: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_issues: Access::issues().read_only(),
+        show_issue: Access::issues().read_only(),
+        look_at_issue: Access::issues(),
+        download_issue_photo: Access::issues(),
+        assign_issue: Access::community(Permission::HandleIssues),
+        reply_to_issue: Access::issues(),
+        link_issue: Access::community(Permission::HandleIssues),
+    });
+}
+
+fn to_staff_issue(access: &IssueAccess, issue: IssueProgress) -> StaffIssue {
+    let name = (!access.is_company()).then(|| issue.row.masked_name.clone());
+    let version = issue.row.version;
+    let added_at = issue.added_at.map(to_rfc3339);
+    StaffIssue { public: issue.into(), name, added_at, version }
+}
+
+fn respond_with_issue(ctx: &mut Context<'_>, access: &IssueAccess, row: Issue) -> Result<Reply> {
+    let view = to_staff_issue(access, issues::load_progress(ctx, row)?);
+    Ok(reply::with_version(reply::json(200, &view)?, view.version))
+}
+
+/// List issues and objections to named lists.
+///
+/// The chair, members and supervisors get all issues. The property company gets only those assigned
+/// to it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/issues",
+    tag = "issues",
+    params(CommunityPath, IssueQuery),
+    responses((status = 200, description = "A page, newest first", body = StaffIssuePage))
+)]
+fn list_issues(call: StaffCall<IssueAccess>, query: QueryParams<IssueQuery>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        if let Some(list) = query.list.as_ref().filter(|_| !access.is_company()) {
+            links::check_list_exists(ctx, access.community(), list)?;
+        }
+
+        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
+        let limit = page.fetch_limit()?;
+        let [before] = page.after_key()?;
+        let (rows, count) = issues::list_staff_page(
+            ctx,
+            access,
+            query.list.as_ref(),
+            query.closed,
+            parse_cursor_key(&before, i64::MAX)?,
+            limit,
+        )?;
+
+        let page = build_issue_page(ctx, rows, limit, |issue| to_staff_issue(access, issue))?;
+        reply::json(200, &StaffIssuePage { page, count: count.into() })
+    })
+}
+
+/// Get an issue, without the reporter's text and personal details.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/issues/{issue}",
+    tag = "issues",
+    params(IssuePath),
+    responses((
+        status = 200,
+        description = "The issue",
+        body = StaffIssue,
+        headers(("ETag" = String))
+    ))
+)]
+fn show_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let row = issues::find_issue(ctx, access, parse_number(&path.issue)?)?;
+        respond_with_issue(ctx, access, row)
+    })
+}
+
+/// Get an issue's text and the reporter's personal details.
+///
+/// The access is recorded in the audit log. The property company may do this until the issue is
+/// closed.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/issues/{issue}/look",
+    tag = "issues",
+    params(IssuePath),
+    responses((status = 200, description = "The reporter's details and text", body = IssueDetails))
+)]
+fn look_at_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let handle::IssueDetails { statement, shares, photos, held_replies, disclosure_due } =
+            handle::load_details_and_log_access(ctx, access, parse_number(&path.issue)?)?;
+
+        let details = IssueDetails {
+            name: statement.person.name.clone(),
+            room: statement.person.room.clone(),
+            contact: statement.person.contact.clone(),
+            text: statement.text.to_string(),
+            signed_in: statement.person.sign_in.is_some(),
+            shares,
+            photos: photos.into_iter().map(|photo| photo.id.into()).collect(),
+            held_replies: HeldReply::list(held_replies),
+            disclosure_due: disclosure_due.map(|due| DueDay::new(due.value, &due)),
+        };
+        reply::json(200, &details)
+    })
+}
+
+/// Download an issue's photo.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/issues/{issue}/photos/{picture}",
+    tag = "issues",
+    params(CommunityPath, IssuePhotoPath),
+    responses((
+        status = 200,
+        description = "The photo",
+        body = Vec<u8>,
+        content_type = "application/octet-stream",
+        headers(("Content-Disposition" = String))
+    ))
+)]
+async fn download_issue_photo(
+    call: StaffCall<IssueAccess>,
+    path: PathParams<IssuePhotoPath>,
+) -> Answer {
+    let (row, bytes) = call
+        .write_value(move |ctx, access| {
+            Ok(handle::load_photo_and_log_access(
+                ctx,
+                access,
+                parse_number(&path.issue)?,
+                &path.picture,
+            )?)
+        })
+        .await?;
+    Ok(reply::file(row.media.as_str(), &row.id, &bytes))
+}
+
+/// Accept an issue, or change its summary, responsible party or deadline.
+///
+/// Only the chair, members and supervisors may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/issues/{issue}/assignment",
+    tag = "issues",
+    params(
+        IssuePath,
+        ("If-Match" = String, Header, description = "The issue's version, in quotation marks")
+    ),
+    request_body = IssueAssignment,
+    responses((
+        status = 200,
+        description = "Assigned",
+        body = StaffIssue,
+        headers(("ETag" = String))
+    ))
+)]
+fn assign_issue(
+    call: StaffCall,
+    path: PathParams<IssuePath>,
+    body: Body<IssueAssignment>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, staff| {
+        let access = IssueAccess::from(staff);
+        let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
+        let version = version?;
+
+        let IssueAssignment { summary, party, due } = body.read()?;
+        let row =
+            handle::assign_issue(ctx, staff, row, version, &Assignment { summary, party, due })?;
+        respond_with_issue(ctx, &access, row)
+    })
+}
+
+/// Publish a progress report or the answer to an issue.
+///
+/// A reply from the property company awaits approval, unless the reporter shared all of `name`,
+/// `room` and `contact`. The reporter can read it at once.
+///
+/// If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
+/// withdrawn. The reporter is notified by SMS if a suitable template is registered.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/issues/{issue}/replies",
+    tag = "issues",
+    params(IssuePath),
+    request_body = NewIssueReply,
+    responses((
+        status = 200,
+        description = "Stored",
+        body = StaffIssue,
+        headers(("ETag" = String))
+    ))
+)]
+fn reply_to_issue(
+    call: StaffCall<IssueAccess>,
+    path: PathParams<IssuePath>,
+    body: Body<NewIssueReply>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let row = handle::lock_issue(ctx, access, parse_number(&path.issue)?)?;
+        let NewIssueReply { text, party, closes } = body.read()?;
+        let row = handle::add_reply(ctx, access, row, &ReplyInput { text, party, closes })?;
+        respond_with_issue(ctx, access, row)
+    })
+}
+
+/// Link an issue to a meeting, consultation or poll that resulted from it.
+///
+/// Only the chair, members and supervisors may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/issues/{issue}/links",
+    tag = "issues",
+    params(IssuePath),
+    request_body = NewIssueLink,
+    responses((status = 200, description = "Linked", body = StaffIssue, headers(("ETag" = String))))
+)]
+fn link_issue(
+    call: StaffCall,
+    path: PathParams<IssuePath>,
+    body: Body<NewIssueLink>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, staff| {
+        let access = IssueAccess::from(staff);
+        let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
+
+        let NewIssueLink { kind, id } = body.read()?;
+        let row = links::add_link(
+            ctx,
+            staff,
+            row,
+            Link { kind: fields::parse_enum("kind", &kind)?, id },
+        )?;
+        respond_with_issue(ctx, &access, row)
+    })
+}

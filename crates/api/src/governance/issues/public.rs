@@ -1,0 +1,234 @@
+//! Public routes: raise an issue or object to a list, add photos, and read the replies.
+
+use actix_web::web::Payload;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::communities;
+use yepiao_flows::base::files::Kind;
+use yepiao_flows::base::statement::Statement;
+use yepiao_flows::governance::issues::raise::{self, IssueInput};
+use yepiao_flows::governance::issues::{self, approval, links};
+use yepiao_flows::owners::raisers;
+use yepiao_server::http::reply;
+use yepiao_server::state::limits::Submission;
+use yepiao_server::views::own_statements::HeldReply;
+use yepiao_server::{
+    Answer, Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, Public,
+    QueryParams, Router, add_routes, parse_cursor_key,
+};
+use yepiao_store::ids::NamedListId;
+use zeroize::Zeroizing;
+
+use crate::governance::issues::{
+    IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number,
+};
+
+/// Query parameters of the public list of issues.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct PublicIssueQuery {
+    /// The id of a consultation, to get the objections to it. If omitted, the community's general
+    /// issues are returned.
+    #[param(value_type = Option<String>)]
+    list: Option<NamedListId>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+/// A new issue. The text and the personal details are not published. Without an owner's pass,
+/// `name`, `room` and `contact` are required, and are not checked against the owner roll. With a
+/// pass they are taken from the roll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct IssueBody {
+    /// To object to a published consultation, give its id.
+    #[schema(value_type = Option<String>)]
+    list: Option<NamedListId>,
+    /// The reporter's name. Stored encrypted, like `room`, `contact` and `text`.
+    #[serde(default)]
+    #[schema(value_type = String, min_length = 1, max_length = 40)]
+    name: Zeroizing<String>,
+    #[serde(default)]
+    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    room: Zeroizing<String>,
+    /// A phone number or another way to reach the reporter.
+    #[serde(default)]
+    #[schema(value_type = String, min_length = 1, max_length = 100)]
+    contact: Zeroizing<String>,
+    /// A description of the problem. The property company can read it if the issue is assigned to
+    /// the company.
+    #[schema(value_type = String, min_length = 1, max_length = 2000)]
+    text: Zeroizing<String>,
+    /// Which of `name`, `room` and `contact` the property company may see. By default none.
+    #[serde(default)]
+    shares: Vec<String>,
+}
+
+/// The number and secret of an issue that was just raised.
+#[derive(Serialize, ToSchema)]
+struct RaisedIssue {
+    /// The issue's number. Replies are published under it.
+    number: i64,
+    /// Send it in the `Yepiao-Secret` header to add photos, and to read replies that are not public
+    /// yet. It cannot be shown again.
+    #[schema(value_type = String)]
+    secret: Zeroizing<String>,
+}
+
+/// A page of issues, with the counts for all pages.
+#[derive(Serialize, ToSchema)]
+struct PublicIssues {
+    #[serde(flatten)]
+    #[schema(inline)]
+    page: Page<PublicIssue>,
+    count: IssueCounts,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_public_issues: Public,
+        raise_issue: Public,
+        show_public_issue: Public,
+        add_issue_photo: Public,
+    });
+}
+
+/// List a community's issues, or the objections to a consultation.
+///
+/// Issues that staff have not accepted yet are counted but not listed.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/issues",
+    tag = "issues",
+    params(CommunityPath, PublicIssueQuery),
+    responses((status = 200, description = "A page, newest first", body = PublicIssues))
+)]
+fn list_public_issues(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    query: QueryParams<PublicIssueQuery>,
+) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let community = communities::load_public(ctx, &path.community)?.id;
+        let list = query.list.as_ref();
+        if let Some(list) = list {
+            links::check_list_is_public(ctx, &community, list)?;
+        }
+
+        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
+        let limit = page.fetch_limit()?;
+        let [before] = page.after_key()?;
+        let rows = issues::list_public_page(
+            ctx,
+            &community,
+            list,
+            parse_cursor_key(&before, i64::MAX)?,
+            limit,
+        )?;
+
+        let page = build_issue_page(ctx, rows, limit, PublicIssue::from)?;
+        reply::json(
+            200,
+            &PublicIssues { page, count: issues::count_issues(ctx, &community, list)?.into() },
+        )
+    })
+}
+
+/// Get an issue with its public replies.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/issues/{issue}",
+    tag = "issues",
+    params(
+        IssuePath,
+        (
+            "Yepiao-Secret" = Option<String>,
+            Header,
+            nullable = false,
+            description = "The issue's secret, to read the replies that await approval"
+        )
+    ),
+    responses((status = 200, description = "The issue", body = PublicIssue))
+)]
+fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
+    let secret = call.secret();
+    call.query_anonymous(move |ctx| {
+        let row = issues::find_public_issue(ctx, &path.community, parse_number(&path.issue)?)?;
+        let held_replies = HeldReply::list(approval::open_for_reporter(ctx, &row, &secret)?);
+        reply::json(200, &PublicIssue { held_replies, ..issues::load_progress(ctx, row)?.into() })
+    })
+}
+
+/// Raise an issue, or object to a consultation.
+///
+/// Anybody may do this, including people outside the buildings that the consultation covers. An
+/// exact duplicate of an issue that is not accepted yet gets the existing number.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/issues",
+    tag = "issues",
+    request_body = IssueBody,
+    params(
+        CommunityPath,
+        (
+            "Yepiao-Secret" = Option<String>,
+            Header,
+            nullable = false,
+            description = "An owner's pass, to raise it as that owner"
+        )
+    ),
+    responses((status = 201, description = "Number and secret", body = RaisedIssue))
+)]
+async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<IssueBody>) -> Answer {
+    call.check_attempt_limit()?;
+    let submitter = call.count_submission(Submission::Issue);
+    let pass = call.secret();
+
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let IssueBody { list, name, room, contact, text, shares } = body.read()?;
+        let mut statement = Statement::new(&name, &room, &contact, text);
+        raisers::sign_statement(ctx, &path.community, &pass, &mut statement)?;
+        let input = IssueInput { list, statement, shares };
+        let (number, secret) = raise::submit_issue(ctx, &path.community, &input, submitter)?;
+        Ok(Ok(reply::json(201, &RaisedIssue { number, secret })?))
+    })
+    .await
+}
+
+/// Add a photo to an issue.
+///
+/// The body is the file: JPEG, PNG or WebP, at most 10 MiB. Up to three photos can be added while
+/// the issue is not closed. Location and camera data are removed. Photos are not published.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/communities/{community}/issues/{issue}/photos",
+    tag = "issues",
+    params(IssuePath, ("Yepiao-Secret" = String, Header, description = "The issue's secret")),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The photo"
+    ),
+    responses((status = 204, description = "Stored"))
+)]
+async fn add_issue_photo(call: Call, path: PathParams<IssuePath>, payload: Payload) -> Answer {
+    let path_copy = path.clone();
+    let secret = call.secret();
+    let upload = call.receive_visitor_upload(payload, Kind::Issue, move |ctx| {
+        let number = parse_number(&path_copy.issue)?;
+        Ok(raise::check_accepts_photo(ctx, &path_copy.community, number, &secret)?)
+    });
+    let upload = upload.await?;
+
+    let secret = call.secret();
+    call.write_anonymous_value(move |ctx| {
+        Ok(raise::add_photo(ctx, &path.community, parse_number(&path.issue)?, &secret, &upload)?)
+    })
+    .await?;
+    Ok(reply::send(reply::no_content()))
+}

@@ -1,0 +1,114 @@
+//! Staff routes for petitions. They are read-only: the committee cannot change a petition.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::governance::petitions::{evidence, supervision};
+use yepiao_server::http::reply;
+use yepiao_server::render::print::petitions::render_table;
+use yepiao_server::{
+    Access, Answer, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
+};
+
+use crate::governance::petitions::PetitionPath;
+use crate::governance::petitions::views::{PetitionDetails, PetitionView, ViewerRole};
+
+/// The petitions that the caller may see.
+#[derive(Serialize, ToSchema)]
+struct StaffPetitions {
+    /// Newest first.
+    items: Vec<PetitionView>,
+    /// Whether the caller may read the signers' names. Only supervisors who are not on the
+    /// committee may.
+    may_read_names: bool,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_petitions: Access::community(Permission::SeePetitions).read_only(),
+        read_petition: Access::community(Permission::SeePetitioners),
+        print_petition: Access::community(Permission::SeePetitioners),
+        download_petition_evidence: Access::community(Permission::SeePetitioners),
+    });
+}
+
+/// List petitions.
+///
+/// Supervisors get all petitions. The chair and the members get only those that were submitted.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/petitions",
+    tag = "petitions",
+    params(CommunityPath),
+    responses((status = 200, description = "The petitions", body = StaffPetitions))
+)]
+fn list_petitions(call: StaffCall) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let petitions = supervision::list_visible_petitions(ctx, access)?;
+        let may_read_names = supervision::may_read_names(access);
+        let viewer = if may_read_names { ViewerRole::Supervisor } else { ViewerRole::Anybody };
+        reply::json(
+            200,
+            &StaffPetitions { items: PetitionView::list(ctx, &petitions, viewer)?, may_read_names },
+        )
+    })
+}
+
+/// Get a petition with the signers' names, as a supervisor.
+///
+/// The initiator can see who has read the names. No audit entry is written, because the chair can
+/// read the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/petitions/{petition}",
+    tag = "petitions",
+    params(PetitionPath),
+    responses((status = 200, description = "The petition", body = PetitionDetails))
+)]
+async fn read_petition(call: StaffCall, path: PathParams<PetitionPath>) -> Answer {
+    let details = call.write_value(move |ctx, access| {
+        let petition = supervision::load_and_record_access(ctx, access, &path.petition)?;
+        reply::json(200, &PetitionDetails::new(ctx, &petition, ViewerRole::Supervisor)?)
+    });
+    Ok(reply::send(details.await?))
+}
+
+/// Download the `evidence.zip` of a petition that was submitted, as a supervisor.
+///
+/// It has the signers' names, so the initiator can see who has downloaded it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/petitions/{petition}/evidence.zip",
+    tag = "petitions",
+    params(PetitionPath),
+    responses((
+        status = 200,
+        description = "A ZIP archive",
+        body = Vec<u8>,
+        content_type = "application/zip"
+    ))
+)]
+async fn download_petition_evidence(call: StaffCall, path: PathParams<PetitionPath>) -> Answer {
+    let file_future = call.write_value(move |ctx, access| {
+        let petition = supervision::load_and_record_access(ctx, access, &path.petition)?;
+        Ok(evidence::pack_for_supervisor(ctx, &petition)?)
+    });
+    Ok(reply::file("application/zip", "evidence.zip", &file_future.await?))
+}
+
+/// Get the signatures of a petition as a printable page, as a supervisor.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/petitions/{petition}/table",
+    tag = "petitions",
+    params(PetitionPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+async fn print_petition(call: StaffCall, path: PathParams<PetitionPath>) -> Answer {
+    let service = call.shared_service();
+    let page = call.write_value(move |ctx, access| {
+        let petition = supervision::load_and_record_access(ctx, access, &path.petition)?;
+        Ok(reply::page(&render_table(ctx, &service, &petition, true)?.to_html()))
+    });
+    Ok(reply::send(page.await?))
+}

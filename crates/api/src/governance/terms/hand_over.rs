@@ -1,0 +1,125 @@
+//! Routes for the hand-over (交接): print the form to sign, transfer the roles, and list a former
+//! member's past hand-overs.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_assembly::convener::Convener;
+use yepiao_flows::Permission;
+use yepiao_flows::accounts::access::Caller;
+use yepiao_flows::accounts::{committee, communities};
+use yepiao_flows::governance::terms;
+use yepiao_server::http::reply;
+use yepiao_server::render::print::frame::Frame;
+use yepiao_server::render::print::hand_over::render_hand_over;
+use yepiao_server::{Access, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes};
+
+use crate::governance::terms::TermPath;
+
+/// The hand-overs that ended the caller's roles.
+#[derive(Serialize, ToSchema)]
+struct OwnHandOvers {
+    hand_overs: Vec<OwnHandOver>,
+    /// The caller's former communities whose committee has lost its roles, because its election was
+    /// annulled. Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    annulments: Vec<OwnAnnulment>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct OwnAnnulment {
+    /// The community's id.
+    community: String,
+    community_name: String,
+}
+
+#[derive(Serialize, ToSchema)]
+struct OwnHandOver {
+    /// The community's id.
+    community: String,
+    community_name: String,
+    #[schema(format = Date)]
+    day: String,
+    /// The name of the chair who took over.
+    taken_by: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        print_hand_over: Access::community(Permission::SeeTerm),
+        hand_over: Access::community(Permission::KeepTerm),
+        list_own_hand_overs: Access::account().read_only(),
+    });
+}
+
+/// Get the hand-over sheet (交接单) as a printable page.
+///
+/// It names both sides and lists what changes hands. It can be printed before and after the
+/// hand-over.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/terms/{term}/hand-over/print",
+    tag = "terms",
+    params(TermPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+fn print_hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query(move |ctx, access| {
+        let stored_term = committee::load_term(ctx, access.community(), &path.term)?;
+        let parties = terms::load_hand_over_parties(ctx, &stored_term)?;
+        let frame = Frame::for_community(
+            &service,
+            &communities::get(ctx, access)?,
+            Convener::OwnersCommittee,
+            ctx.now,
+        );
+        Ok(reply::page(&render_hand_over(&frame, &parties).to_html()))
+    })
+}
+
+/// Hand over (交接) to the new committee or the caretaker.
+///
+/// Removes the roles `chair` and `member` from everybody who is not on the committee. If the term
+/// has ended, only the caretaker keeps a role. The request is refused unless a chair would remain.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/terms/{term}/hand-over",
+    tag = "terms",
+    params(TermPath),
+    responses((status = 204, description = "Handed over"))
+)]
+fn hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let mut stored_term = committee::lock_term(ctx, access, &path.term)?;
+        committee::hand_over(ctx, access, &mut stored_term)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// List the hand-overs that ended the caller's roles.
+///
+/// There is at most one for each community in which the caller no longer has a role.
+#[utoipa::path(
+    get,
+    path = "/api/v1/me/hand-overs",
+    tag = "terms",
+    responses((status = 200, description = "The hand-overs", body = OwnHandOvers))
+)]
+fn list_own_hand_overs(call: StaffCall<Caller>) -> PendingAnswer {
+    call.query(|ctx, caller| {
+        let former = terms::list_former_communities(ctx, caller)?;
+        let hand_overs =
+            terms::list_own_hand_overs(ctx, caller, &former)?.into_iter().map(|own| OwnHandOver {
+                community: own.community.id.into(),
+                community_name: own.community.name,
+                day: own.day.to_string(),
+                taken_by: own.taker,
+            });
+        let annulments = terms::list_annulled(ctx, &former)?
+            .into_iter()
+            .map(|row| OwnAnnulment { community: row.id.into(), community_name: row.name })
+            .collect();
+        reply::json(200, &OwnHandOvers { hand_overs: hand_overs.collect(), annulments })
+    })
+}

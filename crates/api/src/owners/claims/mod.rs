@@ -1,0 +1,51 @@
+//! Registration of owners (业主登记): for claimants ([`public`], [`own`]) and for the preparatory
+//! group ([`review`]).
+
+mod enrolment;
+mod own;
+mod public;
+mod queue;
+mod review;
+mod second_review;
+mod state;
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_server::{Rfc3339, Router, to_rfc3339};
+use yepiao_store::base::file::{File, StoredMediaType};
+
+pub(crate) fn routes(router: &mut Router) {
+    public::routes(router);
+    enrolment::routes(router);
+    own::routes(router);
+    queue::routes(router);
+    review::routes(router);
+    second_review::routes(router);
+}
+
+/// A stored photo or document.
+#[derive(Serialize, ToSchema)]
+#[schema(as = KeptFile)]
+pub(crate) struct StoredFile {
+    id: String,
+    /// `image/jpeg` or `application/pdf`.
+    media: StoredMediaType,
+    /// Size in bytes.
+    bytes: i64,
+    /// SHA-256 of the stored file.
+    digest: String,
+    created_at: Rfc3339,
+}
+
+impl From<File> for StoredFile {
+    fn from(row: File) -> Self {
+        let created_at = to_rfc3339(row.created_at);
+        Self {
+            id: row.id.into(),
+            media: row.media,
+            bytes: row.bytes,
+            digest: row.digest,
+            created_at,
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! The reviewers' queue.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::enrolments::queue::{self, Entry, Part};
+use yepiao_server::http::reply;
+use yepiao_server::views::polls::BilingualText;
+use yepiao_server::views::voters::Claim;
+use yepiao_server::{
+    Access, CommunityPath, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
+use yepiao_store::owners::enrolment::Way;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_queue: Access::community(Permission::ReviewClaims).read_only(),
+    });
+}
+
+/// A claim in the queue, without personal data.
+#[derive(Serialize, ToSchema)]
+struct QueueEntry {
+    claim: Claim,
+    /// Missing if the claim enrols no phone.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    way: Option<Way>,
+    waits_since: Rfc3339,
+    due_at: Rfc3339,
+    /// Whether the roll has the claimant's name for this flat.
+    is_listed: bool,
+    /// Whether another phone is enrolled for this flat.
+    is_repeat: bool,
+    live_approvals: usize,
+}
+
+/// The oldest 200 claims of one kind.
+#[derive(Serialize, ToSchema)]
+struct QueuePart {
+    items: Vec<QueueEntry>,
+    count: usize,
+}
+
+/// The photos that are waiting, but that the caller may not review.
+#[derive(Serialize, ToSchema)]
+struct PhotosForColleagues {
+    count: usize,
+    reason: BilingualText,
+}
+
+/// The claims that need staff.
+#[derive(Serialize, ToSchema)]
+struct ClaimQueue {
+    /// These have a photo or documents to review. A photo returns here if its approver has since
+    /// handled the owner's slip or become a candidate.
+    in_review: QueuePart,
+    /// These owners are waiting for a check in person, by video or by phone.
+    live_checks: QueuePart,
+    /// A colleague can still approve these.
+    rejected: QueuePart,
+    enrolled_count: usize,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    for_colleagues: Option<PhotosForColleagues>,
+}
+
+impl From<Entry> for QueueEntry {
+    fn from(entry: Entry) -> Self {
+        Self {
+            way: entry.standing.enrolment.way,
+            live_approvals: entry.standing.count_live_approvals(),
+            claim: entry.standing.claim.into(),
+            waits_since: to_rfc3339(entry.waits_since),
+            due_at: to_rfc3339(entry.due_at),
+            is_listed: entry.is_listed,
+            is_repeat: entry.is_repeat,
+        }
+    }
+}
+
+impl From<Part> for QueuePart {
+    fn from(Part { entries, count }: Part) -> Self {
+        Self { items: entries.into_iter().map(QueueEntry::from).collect(), count }
+    }
+}
+
+/// Get the queue of claims, oldest first.
+///
+/// It leaves out the photos of owners whose slips you have handled.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/claim-queue",
+    tag = "claims",
+    params(CommunityPath),
+    responses((status = 200, description = "The queue", body = ClaimQueue))
+)]
+fn show_queue(call: StaffCall) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let queue = queue::load(ctx, access)?;
+        let for_colleagues = queue.for_colleagues.map(|(count, refusal)| PhotosForColleagues {
+            count,
+            reason: refusal.describe().text.into(),
+        });
+
+        let view = ClaimQueue {
+            in_review: queue.in_review.into(),
+            live_checks: queue.live_checks.into(),
+            rejected: queue.rejected.into(),
+            enrolled_count: queue.enrolled_count,
+            for_colleagues,
+        };
+        reply::json(200, &view)
+    })
+}

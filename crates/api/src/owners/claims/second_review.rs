@@ -1,0 +1,50 @@
+//! The second review of a claim that was confirmed after a poll's roll was frozen.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::late_owners;
+use yepiao_server::http::reply;
+use yepiao_server::views::claims::SecondVerdict;
+use yepiao_server::{
+    Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
+};
+
+use crate::owners::claims::review::ClaimPath;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        review_late_owner: Access::community(Permission::DecideClaims),
+    });
+}
+
+/// The second reviewer's decision.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewSecondReview {
+    /// Whether the claimant may vote.
+    verdict: SecondVerdict,
+}
+
+/// Decide whether an owner who registered after the announcement may vote.
+///
+/// The caller must be the chair or a member, and not the person who confirmed the claim. An approval
+/// is published in the poll's `late_owners`, and changes no weight.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/claims/{claim}/second-review",
+    tag = "claims",
+    params(CommunityPath, ClaimPath),
+    request_body = NewSecondReview,
+    responses((status = 204, description = "Recorded"))
+)]
+fn review_late_owner(
+    call: StaffCall,
+    path: PathParams<ClaimPath>,
+    body: Body<NewSecondReview>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        late_owners::review_claim(ctx, access, &path.claim, body.read()?.verdict.into())?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,220 @@
+//! SMS messages and their delivery. Phone numbers and texts are never shown.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_assembly::search::Search;
+use yepiao_election::language::Text;
+use yepiao_flows::Permission;
+use yepiao_flows::owners::{messages, sending};
+use yepiao_server::http::reply;
+use yepiao_server::outside::signature::SignedRequest;
+use yepiao_server::render::workbook::Cell;
+use yepiao_server::views::Message;
+use yepiao_server::{
+    Access, Answer, Body, Call, Code, CommunityPath, HandlerError, NO_BODY, PendingAnswer, Public,
+    QueryParams, Router, StaffCall, add_routes,
+};
+use yepiao_store::TextEnum;
+use yepiao_store::ids::MessageId;
+use yepiao_store::owners::message;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
+
+/// Maximum number of reports in one request.
+const MAX_REPORTS: usize = 200;
+
+/// Display names of the templates.
+const TEMPLATE_LABELS: &[(&str, Text)] = &[
+    ("code", ["验证码", "Code"]),
+    ("trial", ["测试", "Test"]),
+    ("slip_sent", ["通知单编号", "Slip serial number"]),
+    ("slip_voided", ["通知单作废", "Slip voided"]),
+    ("ballot_received", ["收到选票", "Ballot received"]),
+    ("ballot_voided", ["选票作废", "Ballot voided"]),
+    ("paper_received", ["收到纸质选票", "Paper ballot received"]),
+    ("vote_reminder", ["投票提醒", "Reminder to vote"]),
+    ("line_entered", ["已代业主登记", "Response entered for an owner"]),
+    ("claim_confirmed", ["业主登记已确认", "Registration confirmed"]),
+    ("claim_rejected", ["业主登记没有通过", "Registration rejected"]),
+    ("nomination_accepted", ["报名通过审查", "Nomination accepted"]),
+    ("nomination_rejected", ["报名没有通过审查", "Nomination rejected"]),
+    ("objection_answered", ["异议已答复", "Objection answered"]),
+    ("issue_answered", ["问题已答复", "Issue answered"]),
+    ("request_answered", ["申请已答复", "Request answered"]),
+    ("phone_changed", ["手机号已更改", "Phone number changed"]),
+];
+
+/// Display names of the failure reasons.
+const FAILURE_LABELS: &[(&str, Text)] = &[
+    ("refused", ["短信公司不接受", "The carrier refused it"]),
+    ("undeliverable", ["送不到这个号码", "The number cannot be reached"]),
+    ("attempts", ["试了几次都没有发出去", "Several attempts failed"]),
+    ("expired", ["过了时间，不再发", "It was too late to send it"]),
+];
+
+impl ListRow for message::Message {
+    const NAME: &'static str = "messages";
+    const TITLE: Text = ["短信", "Messages"];
+    const STATES: &'static [(&'static str, Text)] = &[
+        ("waiting", ["等着发", "Waiting"]),
+        ("sending", ["正在发", "Being sent"]),
+        ("accepted", ["已经交给短信公司", "With the carrier"]),
+        ("delivered", ["送到了", "Delivered"]),
+        ("failed", ["没有送到", "Failed"]),
+    ];
+    const ORDERS: &'static [Order<Self>] =
+        &[Order::Natural("oldest"), Order::Desc("newest", |message| message.id.to_string())];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["时间", "Time"], |message| Cell::Time(message.created_at)),
+        Column(["内容", "About"], |message| label_cell(TEMPLATE_LABELS, message.kind.as_str())),
+        Column(["情况", "Status"], Self::state_cell),
+        Column(["从什么时候", "Since"], |message| Cell::Time(message.at)),
+        Column(["原因", "Reason"], |message| {
+            Cell::from_option(message.because, |reason| label_cell(FAILURE_LABELS, reason.as_str()))
+        }),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.id.to_string()]
+    }
+
+    fn state(&self) -> &str {
+        self.state.as_str()
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        let names = TEMPLATE_LABELS
+            .iter()
+            .find(|(kind, _)| *kind == self.kind.as_str())
+            .map_or(["", ""], |(_, labels)| *labels);
+        names.iter().any(|name| search.is_in(name))
+    }
+}
+
+/// Delivery reports.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Reports {
+    #[schema(min_items = 1, max_items = 200)]
+    reports: Vec<DeliveryReport>,
+}
+
+/// The delivery report for one message.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = OneReport)]
+struct DeliveryReport {
+    /// The message's id.
+    #[schema(value_type = String, max_length = 100)]
+    id: MessageId,
+    state: DeliveryState,
+}
+
+/// Whether the message reached the phone.
+#[derive(Clone, Copy, PartialEq, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = Reported)]
+enum DeliveryState {
+    Delivered,
+    Failed,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_messages: Access::community(Permission::SeeMessages).read_only(),
+        send_trial: Access::community(Permission::TryMessages),
+        report_deliveries: Public,
+    });
+}
+
+/// List the community's messages.
+///
+/// Only the preparatory group, supervisors and operators may do this. Verification codes are not
+/// listed, because they could reveal who is voting.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/messages",
+    tag = "messages",
+    operation_id = "list",
+    params(CommunityPath, ListQuery<message::Message>),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(ListPage<Message>)
+    ))
+)]
+fn list_messages(
+    call: StaffCall,
+    query: QueryParams<ListQuery<message::Message>>,
+) -> PendingAnswer {
+    send_list(call, query.into_inner(), Message::from, move |ctx, access, list| {
+        let total = message::count_listed(ctx.conn, access.community())?;
+        list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {
+            Ok(messages::page(ctx, access, &after, rows)?)
+        })
+    })
+}
+
+/// Send a test message to the caller's own phone.
+///
+/// Between 21:00 and 08:00, sending is delayed until the morning. A community can send five in an
+/// hour. Only the chair and operators may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/messages/trial",
+    tag = "messages",
+    operation_id = "try_out",
+    params(CommunityPath),
+    responses((status = 202, description = "Queued", body = Message))
+)]
+fn send_trial(call: StaffCall) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        reply::json(202, &Message::from(messages::send_test_message(ctx, access)?))
+    })
+}
+
+/// Report the delivery of messages.
+///
+/// The SMS gateway calls this route. The signature is the hexadecimal HMAC-SHA-256 of
+/// `yepiao/gateway/v1|report|SECONDS|BODY`, with a key that the gateway shares with this service.
+/// It is safe to send a report twice.
+#[utoipa::path(
+    post,
+    path = "/api/v1/messages/reports",
+    tag = "messages",
+    operation_id = "report",
+    request_body = Reports,
+    params(
+        (
+            "Yepiao-Timestamp" = i64,
+            Header,
+            description = "Seconds since 1970; at most five minutes off"
+        ),
+        ("Yepiao-Key" = String, Header, description = "Name of the key"),
+        ("Yepiao-Signature" = String, Header, description = "The signature")
+    ),
+    responses((status = 204, description = "Recorded"))
+)]
+async fn report_deliveries(call: Call, body: Body<Reports>) -> Answer {
+    let bytes = body.try_bytes().map_err(|code| call.problem(code.into()))?;
+    let report = SignedRequest::new(|name| call.header(name), &bytes);
+    if !call.service().sms().is_report_authentic(&report, call.service().now()) {
+        return Err(call.problem(Code::BadSignature.into()));
+    }
+
+    let Reports { reports } = body.read().map_err(|failure| call.problem(failure))?;
+    if reports.is_empty() || reports.len() > MAX_REPORTS {
+        let expected =
+            [format!("应有 1 到 {MAX_REPORTS} 条"), format!("Expected 1 to {MAX_REPORTS} reports")];
+        return Err(call.problem(HandlerError::malformed("/reports", expected)));
+    }
+
+    call.write_anonymous_value(move |ctx| {
+        for DeliveryReport { id, state } in &reports {
+            sending::record_delivery_report(ctx, id, *state == DeliveryState::Delivered, "")?;
+        }
+        Ok(())
+    })
+    .await?;
+    Ok(reply::send(reply::no_content()))
+}

@@ -1,0 +1,116 @@
+//! Everything about one flat and its owner.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::course::Phase;
+use yepiao_election::log::opening::Maker;
+use yepiao_flows::accounts::roles::Permission;
+use yepiao_flows::voting::card::{self, FlatPollStatus};
+use yepiao_server::http::reply;
+use yepiao_server::views::rolls::RollVoter;
+use yepiao_server::views::voters::{Claim, PaperListItem, SlipListItem};
+use yepiao_server::{
+    Access, CommunityPath, PendingAnswer, QueryParams, Router, StaffCall, add_routes,
+};
+
+use crate::owners::rolls::units::RollUnit;
+
+/// Selects a flat by its address.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct AddressQuery {
+    /// The address in any format, such as `3-2-501` or `3栋2单元501`.
+    #[param(max_length = 100, example = "3-2-501")]
+    unit: String,
+}
+
+/// A flat, its voting weight, and its owner's status in ongoing polls.
+#[derive(Serialize, ToSchema)]
+#[schema(as = FlatCard)]
+struct FlatDetails {
+    unit: RollUnit,
+    /// The voter who owns the flat, with all their units, according to the newest roll. Missing if
+    /// the flat has no vote or the caller is a canvasser.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    voter: Option<RollVoter>,
+    /// Ownership claims for the flat, oldest first. Missing for callers who may not see claims.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    claims: Option<Vec<Claim>>,
+    /// The polls that have a frozen voter list and are not counted yet.
+    polls: Vec<VoterInPoll>,
+}
+
+/// The status of a flat's owner in a poll.
+#[derive(Serialize, ToSchema)]
+struct VoterInPoll {
+    /// The poll's id.
+    poll: String,
+    title: String,
+    /// The poll's state.
+    state: Phase,
+    /// Who generates the credentials and prints the slips.
+    made_by: Maker,
+    /// Whether the poll is on paper only, so that its slips are never printed.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    paper_only: bool,
+    /// The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller
+    /// is a canvasser who is not assigned to the slip's building.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    slip: Option<SlipListItem>,
+    /// The voter's paper ballots, oldest first. Missing unless the caller is a teller of the poll.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    papers: Option<Vec<PaperListItem>>,
+}
+
+impl From<FlatPollStatus> for VoterInPoll {
+    fn from(status: FlatPollStatus) -> Self {
+        Self {
+            state: status.poll.phase(),
+            title: status.poll.title_with_scope(),
+            paper_only: status.poll.is_paper_only(),
+            poll: status.poll.row.id.into(),
+            made_by: status.credential_source,
+            slip: status.slip.map(SlipListItem::from),
+            papers: status
+                .papers
+                .map(|papers| papers.into_iter().map(PaperListItem::from).collect()),
+        }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_card: Access::community(Permission::SeeUnits),
+    });
+}
+
+/// Get an overview of one flat and its owner.
+///
+/// Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their
+/// buildings. Auditors have no access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/card",
+    tag = "units",
+    operation_id = "card",
+    params(CommunityPath, AddressQuery),
+    responses((status = 200, description = "The flat", body = FlatDetails))
+)]
+fn show_card(call: StaffCall, query: QueryParams<AddressQuery>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let details = card::load_overview(ctx, access, &query.unit)?;
+        let view = FlatDetails {
+            unit: details.unit.into(),
+            voter: details.voter.map(RollVoter::from),
+            claims: details.claims.map(|claims| claims.into_iter().map(Claim::from).collect()),
+            polls: details.polls.into_iter().map(VoterInPoll::from).collect(),
+        };
+        reply::json(200, &view)
+    })
+}

@@ -1,0 +1,442 @@
+//! Groups an import's undecided rows by cause (the problem they have), and applies one decision to
+//! a whole group.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
+use yepiao_flows::accounts::program_tokens::Scope;
+use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
+use yepiao_flows::owners::rolls::import::{self, ImportDraft, RecordedDecision};
+use yepiao_flows::{FieldError, Permission, Refusal};
+use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::reply;
+use yepiao_server::views::rolls::{Address, serde_name};
+use yepiao_server::{
+    Access, Answer, Code, Page, PageQuery, PathParams, QueryParams, Rfc3339, Router, StaffCall,
+    add_routes, parse_cursor_key, to_rfc3339,
+};
+
+use crate::owners::rolls::decisions::{check_change, parse_action};
+use crate::owners::rolls::imports::ImportPath;
+use crate::owners::rolls::names::{NameMasker, respond_with_names};
+use crate::owners::rolls::rows::{ImportRow, row_view};
+use crate::owners::rolls::views;
+
+/// Maximum number of actions in one decision.
+const MAX_ACTIONS: usize = 8;
+
+/// The problems that need a decision, each with the number of affected rows.
+#[derive(Serialize, ToSchema)]
+struct ImportCauses {
+    /// Number of rows that need a decision.
+    waiting: usize,
+    /// Number of rows that are held back only because another row of the same unit needs a
+    /// decision.
+    held: usize,
+    /// Number of rows that are accepted so far.
+    taken: usize,
+    causes: Vec<ImportCause>,
+}
+
+/// One problem of an import and the rows that have it. A row may have several problems.
+#[derive(Serialize, ToSchema)]
+struct ImportCause {
+    /// The cause's id. It stays valid while any row has this problem.
+    id: String,
+    /// The problem's code, the same as in a row's list of reasons.
+    code: String,
+    /// Distinguishes problems that have the same code.
+    ///
+    /// - `outdated`: the file marks the rows as out of date, using the text in `word`.
+    /// - `odd_place`: the address does not look like a flat.
+    /// - `one_number`: several owners share one ID number.
+    /// - `number_twice`: one ID number appears with different names.
+    /// - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
+    ///   picture.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    topic: Option<Topic>,
+    /// The affected column, if exactly one is affected.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    column: Option<&'static str>,
+    /// The text that all affected cells contain, such as `空置`. Missing if the cells differ.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    word: String,
+    /// The number of rows that have this problem.
+    rows: usize,
+    /// Whether the rows can be confirmed without changes.
+    may_be_confirmed: bool,
+    /// The first affected row.
+    example: ImportRow,
+}
+
+/// A decision about all rows that have the same problem.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewCauseDecision {
+    /// The cause's id.
+    #[schema(max_length = 64)]
+    cause: String,
+    /// The actions to apply to each row, in order.
+    #[schema(min_items = 1, max_items = 8)]
+    actions: Vec<RowAction>,
+    /// The reason for the decision. It is required if the rows are left out.
+    #[serde(default)]
+    #[schema(max_length = 500, example = "重复登记")]
+    reason: String,
+    /// Limits the decision to these rows. By default, it applies to all rows with this problem.
+    rows: Option<Vec<RowRef>>,
+}
+
+/// What to do with a row.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct RowAction {
+    /// `fix` replaces the content of `column` with `text`; `confirm` dismisses the problem `code`;
+    /// `leave_out` excludes the row.
+    #[schema(example = "leave_out")]
+    action: String,
+    column: Option<String>,
+    /// The new cell text, parsed like a cell of the file. An empty string clears the cell.
+    #[schema(max_length = 200)]
+    text: Option<String>,
+    code: Option<String>,
+}
+
+/// Identifies a row.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = RowNamed)]
+struct RowRef {
+    /// The zero-based index of the table in the file. Tables that contain no roll are not counted.
+    #[serde(default)]
+    #[schema(default = 0, maximum = 256)]
+    table: usize,
+    #[schema(minimum = 1, example = 2)]
+    line: u32,
+}
+
+/// The result of applying a decision to a batch of rows.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RowsDecided)]
+pub(super) struct BulkDecisionResult {
+    /// The batch's id. `DELETE …/decisions/{id}` with this id undoes all its decisions. To undo one
+    /// row, use that row's id from the list of decisions.
+    id: String,
+    /// Number of rows decided.
+    rows: usize,
+    /// The number of selected rows that still need a decision afterwards.
+    waiting: usize,
+}
+
+impl BulkDecisionResult {
+    pub(super) fn new(batch: &decide_batch::CheckedBatch) -> Self {
+        Self { id: batch.id().to_owned(), rows: batch.row_count(), waiting: batch.pending_count() }
+    }
+}
+
+/// Query parameters for listing the causes of an import's problems.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct CausesQuery {
+    /// Whether to show unmasked names. Only the chair and members may do this. The access is
+    /// recorded in the audit log.
+    #[serde(default)]
+    names: bool,
+}
+
+/// Query parameters for listing decisions.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct DecisionsQuery {
+    /// The id of a batch of decisions. If given, the batch's decisions are listed row by row.
+    #[param(max_length = 100)]
+    of: Option<String>,
+    /// Whether to show unmasked names. Only the chair and members may do this. The access is
+    /// recorded in the audit log.
+    #[serde(default)]
+    names: bool,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+/// A decision, about one row or many.
+#[derive(Serialize, ToSchema)]
+#[schema(as = DecisionMade)]
+struct DecisionListItem {
+    /// The decision's id, which is needed to undo it.
+    id: String,
+    /// The actions that were applied to each row.
+    actions: Vec<ActionView>,
+    /// Number of rows that the decision applies to.
+    rows: usize,
+    /// The position of the first row that the decision applies to.
+    #[serde(flatten)]
+    at: views::RowLocation,
+    /// The address of the first row's unit, if it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unit: Option<Address>,
+    /// The names of the owners in the first row, masked as in the list of rows. Empty if the row
+    /// was left out.
+    names: Vec<String>,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    reason: String,
+    /// The account that made the decision.
+    by: String,
+    decided_at: Rfc3339,
+}
+
+/// An action that was applied to a row.
+#[derive(PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = ActionMade)]
+struct ActionView {
+    action: views::ActionKind,
+    /// The corrected column, for the action `fix`. The new text is not returned.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    column: Option<&'static str>,
+    /// For `confirm`: the problem that was dismissed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<String>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_causes: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
+        decide_cause: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
+        list_decisions: Access::community(Permission::SeeImports).read_only(),
+    });
+}
+
+/// List the reasons why rows of an import need a decision.
+///
+/// The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it
+/// affects.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/causes",
+    tag = "imports",
+    operation_id = "causes",
+    params(ImportPath, CausesQuery),
+    responses((
+        status = 200,
+        description = "All causes, in the order in which they are best decided",
+        body = ImportCauses
+    ))
+)]
+async fn list_causes(
+    call: StaffCall,
+    path: PathParams<ImportPath>,
+    query: QueryParams<CausesQuery>,
+) -> Answer {
+    respond_with_names(&call, path.into_inner(), query.names, |draft, preview, names| {
+        let waiting_rows: BTreeSet<RowPosition> =
+            preview.waiting.iter().map(|issue| issue.at).collect();
+        let causes = preview.causes().into_iter().filter_map(|cause| {
+            Some(ImportCause {
+                code: serde_name(cause.code),
+                column: cause.column.map(Field::key),
+                rows: cause.rows.len(),
+                may_be_confirmed: cause.rows.iter().any(|at| preview.may_confirm(*at, cause.code)),
+                topic: preview.topic_of_cause(&cause),
+                example: row_view(draft, &preview, names, *cause.rows.first()?),
+                word: cause.word,
+                id: cause.id,
+            })
+        });
+
+        let taken = preview.taken.chunk_by(|first, second| first.at == second.at).count();
+        reply::json(
+            200,
+            &ImportCauses {
+                waiting: waiting_rows.len(),
+                held: preview.held.len(),
+                taken,
+                causes: causes.collect(),
+            },
+        )
+    })
+    .await
+}
+
+/// Apply one decision to all rows that have the same problem.
+///
+/// If the decision does not solve a row's problem, that row stays unchanged. Only the chair and
+/// members may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions",
+    tag = "imports",
+    operation_id = "decide_cause",
+    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
+    request_body = NewCauseDecision,
+    responses((
+        status = 201,
+        description = "Decided",
+        body = BulkDecisionResult,
+        headers(("ETag" = String))
+    ))
+)]
+async fn decide_cause(
+    call: StaffCall,
+    path: PathParams<ImportPath>,
+    body: Body<NewCauseDecision, LARGE_BODY_LIMIT>,
+) -> Answer {
+    let version = call.if_match_version();
+    let import_path = path.clone();
+    let request = body.clone();
+    let checked = check_change(&call, import_path, version, move |draft, meta| {
+        let decision = request.read()?.validate()?;
+        Ok(decide_batch::check_batch_decision(&draft, decision, meta)?)
+    });
+    let checked = checked.await?;
+
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let version = version?;
+        import::check_open(ctx, access, &path.import, version)?;
+        body.read()?;
+
+        let checked = checked.get()?;
+        decide_batch::save(ctx, access, &path.import, version, checked)?;
+        Ok(reply::with_version(
+            reply::json(201, &BulkDecisionResult::new(checked))?,
+            version.saturating_add(1),
+        ))
+    })
+    .await
+}
+
+impl NewCauseDecision {
+    fn validate(self) -> Result<NewBatchDecision, Refusal> {
+        if self.actions.is_empty() || self.actions.len() > MAX_ACTIONS {
+            let fault = if self.actions.is_empty() { FieldError::Empty } else { FieldError::Long };
+            return Err(Refusal::Field { field: "actions", reason: fault });
+        }
+
+        let to_action = |action: RowAction| {
+            parse_action(
+                &action.action,
+                action.column.as_deref(),
+                action.text,
+                action.code.as_deref(),
+            )
+        };
+        let selected_rows = self.rows.map(|rows| {
+            rows.iter().map(|row| RowPosition { table: row.table, line: row.line }).collect()
+        });
+        let actions = self.actions.into_iter().map(to_action).collect::<Result<_, _>>()?;
+        Ok(NewBatchDecision { cause: self.cause, actions, selected_rows, reason: self.reason })
+    }
+}
+
+/// List the decisions about an import.
+///
+/// A batch of decisions is listed as one item. Pass its id as `of` to list the batch row by row.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
+    tag = "imports",
+    operation_id = "decisions",
+    params(ImportPath, DecisionsQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<DecisionListItem>)
+    ))
+)]
+async fn list_decisions(
+    call: StaffCall,
+    path: PathParams<ImportPath>,
+    query: QueryParams<DecisionsQuery>,
+) -> Answer {
+    let DecisionsQuery { of: batch_id, names, cursor, limit } = query.into_inner();
+    let page = PageQuery::new(cursor, limit);
+
+    respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
+        let page_size = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+        let offset: usize = parse_cursor_key(&after, 0)?;
+
+        let groups = group_decisions(&draft.decisions, batch_id.as_deref());
+        if batch_id.is_some() && groups.is_empty() {
+            return Err(Code::NotFound.into());
+        }
+
+        let max_rows = usize::try_from(page_size).unwrap_or(0);
+        let records = groups.into_iter().enumerate().skip(offset).take(max_rows).collect();
+        let key = |(position, _): &(usize, _)| [position.saturating_add(1).to_string()];
+        reply::json(
+            200,
+            &Page::new(records, page_size, key, |(_, (id, group))| {
+                build_decision_item(draft, &preview, names, id, &group)
+            }),
+        )
+    })
+    .await
+}
+
+/// Groups decisions by id, newest first. With `batch_id`, returns only that batch's decisions, one
+/// group per row.
+fn group_decisions<'d>(
+    decisions: &'d [RecordedDecision],
+    batch_id: Option<&str>,
+) -> Vec<(&'d str, Vec<&'d RecordedDecision>)> {
+    let mut groups: Vec<(&str, Vec<&RecordedDecision>)> = Vec::new();
+    let id = |recorded: &'d RecordedDecision| {
+        if batch_id.is_some() { &recorded.id } else { recorded.batch_id().unwrap_or(&recorded.id) }
+    };
+
+    for recorded in decisions
+        .iter()
+        .filter(|recorded| batch_id.is_none_or(|batch_id| recorded.matches_id(batch_id)))
+    {
+        match groups.last_mut() {
+            Some((last, group)) if *last == id(recorded) => group.push(recorded),
+            _ => groups.push((id(recorded), vec![recorded])),
+        }
+    }
+
+    if batch_id.is_none() {
+        groups.reverse();
+    }
+    groups
+}
+
+fn build_decision_item(
+    draft: &ImportDraft,
+    preview: &Preview,
+    names: &mut NameMasker,
+    id: &str,
+    group: &[&RecordedDecision],
+) -> DecisionListItem {
+    let mut actions = Vec::new();
+    let mut rows = BTreeSet::new();
+    for recorded in group {
+        let views::DecisionView { action, column, code, .. } = views::DecisionView::from(*recorded);
+        let action = ActionView { action, column, code };
+        if !actions.contains(&action) {
+            actions.push(action);
+        }
+        rows.insert(recorded.decision.at);
+    }
+
+    let at = rows.first().copied().unwrap_or(RowPosition { table: 0, line: 1 });
+    let accepted = preview.taken.iter().filter(|accepted| accepted.at == at);
+    let first = group.first();
+    DecisionListItem {
+        id: id.to_owned(),
+        actions,
+        rows: rows.len(),
+        at: at.into(),
+        unit: preview.unit(&draft.workbook, at).map(Into::into),
+        names: accepted.map(|entry| names.owner_name(&entry.row.name)).collect(),
+        reason: first.map_or_default(|recorded| recorded.reason.clone()),
+        by: first.map_or_default(|recorded| recorded.by.to_string()),
+        decided_at: to_rfc3339(first.map_or_default(|recorded| recorded.at)),
+    }
+}

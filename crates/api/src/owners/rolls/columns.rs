@@ -1,0 +1,80 @@
+//! The columns of an import, with samples of their content.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_assembly::roll_import::{Column, Field};
+use yepiao_flows::Permission;
+use yepiao_server::http::reply;
+use yepiao_server::{Access, Answer, PathParams, Router, StaffCall, add_routes};
+
+use crate::owners::rolls::imports::ImportPath;
+use crate::owners::rolls::rows::load_preview;
+
+/// The columns of an imported file.
+#[derive(Serialize, ToSchema)]
+struct ImportColumns {
+    sheets: Vec<SampledSheet>,
+}
+
+/// A worksheet that contains a roll.
+#[derive(Serialize, ToSchema)]
+struct SampledSheet {
+    /// The sheet's name; empty for text files.
+    name: String,
+    /// The line with the column headings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    heading_line: Option<u32>,
+    columns: Vec<SampledColumn>,
+}
+
+/// A column with the field that it maps to, and sample values.
+#[derive(Serialize, ToSchema)]
+struct SampledColumn {
+    /// The column's letters in the spreadsheet program: `A`, `AB`.
+    letter: String,
+    heading: String,
+    /// The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing
+    /// if it was not recognised.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    field: Option<&'static str>,
+    /// Up to three distinct values, with names, ID numbers and phone numbers masked. Empty if the
+    /// column is empty.
+    samples: Vec<String>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_columns: Access::community(Permission::SeeImports).read_only(),
+    });
+}
+
+/// List the columns of an import with samples of their cells.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
+    tag = "imports",
+    operation_id = "columns",
+    params(ImportPath),
+    responses((status = 200, description = "All sheets with a roll", body = ImportColumns))
+)]
+async fn list_columns(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
+    let (draft, preview) = load_preview(&call, path.into_inner()).await?;
+    let response = call.run_computation(move || {
+        let samples = preview.samples(&draft.workbook);
+        let column = |(column, samples): (Column, Vec<String>)| SampledColumn {
+            letter: column.letter,
+            heading: column.heading,
+            field: column.field.map(Field::key),
+            samples,
+        };
+        let sheets =
+            preview.layouts.into_iter().zip(samples).map(|(layout, samples)| SampledSheet {
+                name: layout.sheet,
+                heading_line: layout.heading_line,
+                columns: layout.columns.into_iter().zip(samples).map(column).collect(),
+            });
+        reply::json(200, &ImportColumns { sheets: sheets.collect() })
+    });
+    let response = response.await?;
+    call.to_response(response)
+}

@@ -1,0 +1,96 @@
+//! Saved replacements for unknown cell values, which a community's imports apply automatically.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::roles::Permission;
+use yepiao_flows::owners::rolls::words;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
+};
+
+/// Path parameters of a saved word replacement.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+struct ReplacementPath {
+    /// The replacement's id.
+    word: String,
+}
+
+/// A community's saved word replacements, at most 200.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RollWords)]
+struct WordReplacementList {
+    words: Vec<WordReplacement>,
+}
+
+/// A saved replacement: imports read the cell text `word` as `meaning`.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RollWord)]
+struct WordReplacement {
+    id: String,
+    /// The import in which the replacement was defined.
+    import: String,
+    /// The column: `use`, `developer` or `id_number`. For `id_number`, the word `****` stands for
+    /// all masked ID numbers.
+    column: String,
+    #[schema(example = "110")]
+    word: String,
+    /// The text that replaces the word.
+    #[schema(example = "住宅")]
+    meaning: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_words: Access::community(Permission::SeeImports).read_only(),
+        delete_replacement: Access::community(Permission::ImportRoll),
+    });
+}
+
+/// List the saved word replacements for imports.
+///
+/// If all rows with the same problem contain the same word, the decision about these rows is saved
+/// as a replacement. It is then also applied to the community's other files.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/roll/words",
+    tag = "imports",
+    operation_id = "list_words",
+    params(CommunityPath),
+    responses((status = 200, description = "All words, oldest first", body = WordReplacementList))
+)]
+fn list_words(call: StaffCall) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let rows = words::list(ctx, access)?.into_iter();
+        let words = rows.map(|row| WordReplacement {
+            id: row.id,
+            import: row.import_id.into(),
+            column: row.field,
+            word: row.word,
+            meaning: row.meaning,
+        });
+        reply::json(200, &WordReplacementList { words: words.collect() })
+    })
+}
+
+/// Delete a saved word replacement.
+///
+/// Unfinished and future imports then need a new decision about the word. Only the chair and
+/// members may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/roll/words/{word}",
+    tag = "imports",
+    operation_id = "forget_word",
+    params(CommunityPath, ReplacementPath),
+    responses((status = 204, description = "Deleted"))
+)]
+fn delete_replacement(call: StaffCall, path: PathParams<ReplacementPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        if words::delete(ctx, access, &path.word)? {
+            Ok(reply::no_content())
+        } else {
+            Err(Code::NotFound.into())
+        }
+    })
+}

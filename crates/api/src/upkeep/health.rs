@@ -1,0 +1,140 @@
+//! Health checks and metrics.
+
+use actix_web::HttpResponse;
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::base::clock;
+use yepiao_flows::{Error, InternalError, Refusal};
+use yepiao_server::background::disk::{DiskSpace, FreeSpace};
+use yepiao_server::http::reply;
+use yepiao_server::state::service::Service;
+use yepiao_server::{Answer, Call, Code, Public, Router, add_routes};
+use yepiao_store as store;
+use yepiao_store::Timestamp;
+
+/// The service's state.
+#[derive(Serialize, ToSchema)]
+struct Health {
+    /// Always `up`.
+    status: &'static str,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        check_live: Public,
+        check_ready: Public,
+        show_metrics: Public,
+    });
+}
+
+/// Check that the process responds.
+#[utoipa::path(
+    get,
+    path = "/health/live",
+    tag = "health",
+    operation_id = "live",
+    responses((status = 200, description = "The service is running", body = Health))
+)]
+async fn check_live(_call: Call) -> Answer {
+    Ok(HttpResponse::Ok().json(Health { status: "up" }))
+}
+
+/// Check that the database is reachable, writable and up to date, that its disk has free space, and
+/// that the clock is plausible.
+///
+/// If the database is empty but backups of another database exist, the service assumes data loss
+/// and reports that it is not ready.
+#[utoipa::path(
+    get,
+    path = "/health/ready",
+    tag = "health",
+    operation_id = "ready",
+    responses((status = 200, description = "Requests can be served", body = Health))
+)]
+async fn check_ready(call: Call) -> Answer {
+    let service = call.shared_service();
+    let is_ready = call.query_anonymous_value(move |ctx| match store::pending_names(ctx.conn) {
+        Ok(pending_migrations) if pending_migrations.is_empty() => {
+            clock::check(ctx)?;
+            if service.backup_folder().is_some_and(|folder| folder.shows_lost_database(ctx.conn)) {
+                return Err(Refusal::DatabaseEmpty.into());
+            }
+            if store::is_read_only(ctx.conn)? {
+                Err(store::StoreError::ReadOnly.into())
+            } else {
+                Ok(true)
+            }
+        }
+        Ok(_) => Ok(false),
+        Err(store::MigrationError::Store(error)) => {
+            Err(Error::Internal(InternalError::Store(error)).into())
+        }
+        Err(_) => Ok(false),
+    });
+    if !is_ready.await? {
+        return Err(call.problem(Code::Busy.into()));
+    }
+
+    if DiskSpace::for_database(call.service().database_url())
+        .is_some_and(|disk| disk.free_space_level() == FreeSpace::Full)
+    {
+        return Err(call.problem(Code::DiskFull.into()));
+    }
+
+    Ok(reply::send(
+        reply::json(200, &Health { status: "up" }).map_err(|failure| call.problem(failure))?,
+    ))
+}
+
+/// Get Prometheus metrics.
+///
+/// The reverse proxy should not expose the metrics to the public.
+#[utoipa::path(
+    get,
+    path = "/metrics",
+    tag = "health",
+    operation_id = "metrics",
+    responses((
+        status = 200,
+        description = "The metrics in Prometheus text format",
+        body = String,
+        content_type = "text/plain"
+    ))
+)]
+async fn show_metrics(call: Call) -> Answer {
+    let service = call.shared_service();
+    let text = call.wait_for(move || render_metrics(&service)).await?;
+    Ok(HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text))
+}
+
+/// Measures free disk space and the age of the last backup, and renders all metrics. It does not
+/// query the database.
+fn render_metrics(service: &Service) -> String {
+    let metrics = service.metrics();
+    let folder = service.backup_folder();
+    let now = service.now();
+    metrics.set_version(service.version());
+
+    if let Some(folder) = folder {
+        // If there is no backup, count the age from 1970, so that one alert rule catches both
+        // missing and stale backups.
+        let made_at = folder
+            .list_past_backups(now)
+            .unwrap_or_default()
+            .last()
+            .map_or(Timestamp::EPOCH, |backup| backup.made_at);
+        metrics.set_backup_age(now - made_at);
+    }
+
+    for (name, disk) in [
+        ("database", DiskSpace::for_database(service.database_url())),
+        ("temporary", DiskSpace::for_temp_files()),
+        ("backups", folder.and_then(|folder| DiskSpace::for_folder(folder.path()))),
+    ] {
+        if let Some(disk) = disk {
+            metrics.set_free_bytes(name, disk.free_bytes);
+        }
+    }
+
+    metrics.render(service.pool(), service.lanes(), service.caches())
+}

@@ -1,0 +1,191 @@
+//! Retention of personal data: how long it is kept, upcoming erasures, and holds during a dispute.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::roles::Permission;
+use yepiao_flows::upkeep::retention::erasure::{self, ScheduledErasure};
+use yepiao_flows::upkeep::retention::hold::{self, Hold};
+use yepiao_flows::upkeep::retention::table::{DATA_KINDS, DataKind};
+use yepiao_server::http::reply;
+use yepiao_server::views::polls::BilingualText;
+use yepiao_server::{
+    Access, Body, CommunityPath, NO_BODY, PendingAnswer, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
+};
+use yepiao_store::upkeep::erasure::Kind as ErasureKind;
+use zeroize::Zeroizing;
+
+/// How long a community's personal data is kept, and what will be erased next.
+#[derive(Serialize, ToSchema)]
+struct DataRetention {
+    /// All kinds of personal data that the service keeps.
+    kinds: Vec<PersonalDataKind>,
+    /// The erasures that are due within 30 days, earliest first.
+    upcoming: Vec<UpcomingErasure>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    hold: Option<ErasureHold>,
+    /// Whether the caller is a supervisor who is not on the committee. If so, only a supervisor can
+    /// lift a hold that the caller places.
+    acts_as_supervisor: bool,
+}
+
+/// A kind of personal data: why it is kept, who sees it, and until when.
+#[derive(Serialize, ToSchema)]
+struct PersonalDataKind {
+    what: BilingualText,
+    why: BilingualText,
+    who: BilingualText,
+    until: BilingualText,
+}
+
+impl From<&DataKind> for PersonalDataKind {
+    fn from(kind: &DataKind) -> Self {
+        Self {
+            what: kind.description.into(),
+            why: kind.purpose.into(),
+            who: kind.audience.into(),
+            until: kind.until.descriptions().into(),
+        }
+    }
+}
+
+/// A scheduled erasure, either of one poll's personal data or of several items that have the same
+/// `kind`.
+#[derive(Serialize, ToSchema)]
+struct UpcomingErasure {
+    /// The kind of data to erase. `roll` means the older versions of the roll.
+    kind: ErasureKind,
+    /// The poll's id.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    poll: Option<String>,
+    /// The poll's title.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    title: Option<String>,
+    /// Present, and true, if the lists are petitions. Only supervisors who are not on the committee
+    /// get such an entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    of_petitions: Option<bool>,
+    count: i64,
+    /// When the first item will be erased.
+    due: Rfc3339,
+}
+
+impl From<ScheduledErasure> for UpcomingErasure {
+    fn from(scheduled_erasure: ScheduledErasure) -> Self {
+        let (poll, title) = scheduled_erasure.poll.unzip();
+        Self {
+            kind: scheduled_erasure.kind,
+            poll: poll.map(String::from),
+            title,
+            of_petitions: scheduled_erasure.of_petitions.then_some(true),
+            count: scheduled_erasure.count,
+            due: to_rfc3339(scheduled_erasure.due_at),
+        }
+    }
+}
+
+/// A legal hold: nothing is erased while a dispute is open.
+#[derive(Serialize, ToSchema)]
+struct ErasureHold {
+    #[schema(value_type = String)]
+    reason: Zeroizing<String>,
+    since: Rfc3339,
+    /// Whether a supervisor placed the hold or took it over. Only a supervisor can then change or
+    /// lift it.
+    by_supervisor: bool,
+}
+
+impl From<Hold> for ErasureHold {
+    fn from(Hold { reason, placed_at, by_supervisor }: Hold) -> Self {
+        Self { reason, since: to_rfc3339(placed_at), by_supervisor }
+    }
+}
+
+/// The reason for putting erasure on hold.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewErasureHold {
+    /// A description of the lawsuit or complaint. Only staff can see it.
+    #[schema(value_type = String, min_length = 1, max_length = 500)]
+    reason: Zeroizing<String>,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_retention: Access::community(Permission::SeeErasures).read_only(),
+        place_hold: Access::community(Permission::HoldErasure),
+        lift_hold: Access::community(Permission::HoldErasure),
+    });
+}
+
+/// Get the retention periods of personal data and the upcoming erasures.
+///
+/// Only the preparatory group and supervisors may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/retention",
+    tag = "communities",
+    params(CommunityPath),
+    responses((
+        status = 200,
+        description = "The retention periods, upcoming erasures and any hold",
+        body = DataRetention
+    ))
+)]
+fn show_retention(call: StaffCall) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let upcoming_erasures = erasure::list_upcoming_erasures(ctx, access)?
+            .into_iter()
+            .map(UpcomingErasure::from)
+            .collect();
+        let retention = DataRetention {
+            kinds: DATA_KINDS.iter().map(PersonalDataKind::from).collect(),
+            upcoming: upcoming_erasures,
+            hold: hold::read_hold(ctx, access)?.map(ErasureHold::from),
+            acts_as_supervisor: hold::acts_as_supervisor(access),
+        };
+        reply::json(200, &retention)
+    })
+}
+
+/// Put erasure on hold because of a dispute.
+///
+/// The community's polls, named lists, petitions, roll versions, decided claims and issues are kept
+/// during the hold. Only the chair and supervisors may do this. A supervisor takes over a hold that
+/// exists; the chair cannot replace a supervisor's hold.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/retention/hold",
+    tag = "communities",
+    params(CommunityPath),
+    request_body = NewErasureHold,
+    responses((status = 204, description = "Erasure is on hold"))
+)]
+fn place_hold(call: StaffCall, body: Body<NewErasureHold>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        hold::place_hold(ctx, access, &body.read()?.reason)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Remove the hold that blocks erasure.
+///
+/// Overdue erasures are announced again and carried out 30 days later. Only the chair and
+/// supervisors may do this, and only a supervisor lifts a supervisor's hold.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/retention/hold",
+    tag = "communities",
+    params(CommunityPath),
+    responses((status = 204, description = "The hold was removed"))
+)]
+fn lift_hold(call: StaffCall) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        hold::lift_hold(ctx, access)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,28 @@
+//! Sets the clock forward. Exists only in the demo and under `serve --test-clock`, so it is not in
+//! the OpenAPI document.
+
+use actix_web::http::Method;
+use serde::Deserialize;
+use yepiao_server::http::reply;
+use yepiao_server::{Answer, Body, Call, Code, Router};
+
+pub(crate) fn routes(router: &mut Router) {
+    router.add_undocumented(Method::POST, "/api/test-clock", advance);
+}
+
+/// How far to set the clock forward.
+#[derive(Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AdvanceBody {
+    /// The number of seconds to advance the clock; at most about 49 days per request.
+    seconds: u32,
+}
+
+async fn advance(call: Call, body: Body<AdvanceBody>) -> Answer {
+    let advance = body.read().map_err(|failure| call.problem(failure))?;
+    call.service().clock().advance(advance.seconds.saturating_mul(1000)).map_err(|error| {
+        tracing::error!(%error, "the clock cannot be kept");
+        call.problem(Code::Internal.into())
+    })?;
+    Ok(reply::send(reply::no_content()))
+}

@@ -1,0 +1,140 @@
+//! Uploading and downloading attachments (附件).
+
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::base::files;
+use yepiao_flows::governance::take_downs;
+use yepiao_flows::voting::annexes;
+use yepiao_server::http::download::send_annex;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Answer, Call, CommunityPath, PathParams, Public, Router, StaffCall, add_routes,
+};
+use yepiao_store::base::file::StoredMediaType;
+use yepiao_store::ids::PollId;
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        upload_annex: Access::community(Permission::Prepare),
+        download_annex: Access::community(Permission::See).read_only(),
+        download_public_annex: Public,
+    });
+}
+
+/// Path parameters of a community's attachment.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct AnnexPath {
+    /// SHA-256 of the file.
+    sha256: String,
+}
+
+/// Path parameters of an announced attachment.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct PublicAnnexPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// SHA-256 of the file, as in the poll.
+    sha256: String,
+}
+
+/// A stored file that polls can use as an attachment.
+#[derive(Serialize, ToSchema)]
+struct AnnexFile {
+    /// SHA-256 of the stored file. Images are re-encoded, so their digest differs from the
+    /// upload's.
+    sha256: String,
+    /// The size of the stored file.
+    bytes: i64,
+    /// `image/jpeg` or `application/pdf`.
+    media: StoredMediaType,
+}
+
+/// Upload an attachment.
+///
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs lose their document properties and the
+/// names of their authors, unless they are digitally signed. Images are converted to JPEG without
+/// metadata. Any poll, consultation or notice board entry in the community can then refer to the
+/// stored file by the returned `sha256` and `bytes`. Unreferenced files are deleted after 7 days.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/annexes",
+    tag = "polls",
+    params(CommunityPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The PDF or picture"
+    ),
+    responses((status = 201, description = "Stored", body = AnnexFile))
+)]
+async fn upload_annex(call: StaffCall, payload: Payload) -> Answer {
+    call.check_access().await?;
+
+    let upload = call.receive_upload(payload, files::Kind::Annex).await?;
+    call.write(Bytes::from(upload.digest()), move |ctx, access| {
+        let file = annexes::upload(ctx, access, &upload)?;
+        reply::json(201, &AnnexFile { sha256: file.digest, bytes: file.bytes, media: file.media })
+    })
+    .await
+}
+
+/// Download an attachment as a staff member.
+///
+/// This also works before the announcement. Returns `404` if the file was taken down.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/annexes/{sha256}",
+    tag = "polls",
+    params(CommunityPath, AnnexPath),
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
+async fn download_annex(call: StaffCall, path: PathParams<AnnexPath>) -> Answer {
+    let pending = call.query_value(move |ctx, access| {
+        let (file, bytes) = annexes::open(ctx, access.community(), &path.sha256)?;
+        take_downs::files::check_not_withheld(ctx, &file)?;
+        Ok((file, bytes))
+    });
+
+    let (file, bytes) = pending.await?;
+    Ok(reply::file(file.media.as_str(), &format!("annex.{}", file.media.extension()), &bytes))
+}
+
+/// Download an attachment of an announced poll.
+///
+/// Returns `404` before the announcement, and `410` once the poll's record has been erased.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
+    tag = "public",
+    params(
+        PublicAnnexPath,
+        ("Range" = Option<String>, Header, description = "A single range of bytes")
+    ),
+    responses(
+        (
+            status = 200,
+            description = "The file",
+            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+            headers(("ETag" = String))
+        ),
+        (
+            status = 206,
+            description = "The requested range",
+            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+            headers(("ETag" = String))
+        )
+    )
+)]
+async fn download_public_annex(call: Call, path: PathParams<PublicAnnexPath>) -> Answer {
+    let (title, annex) = call
+        .query_anonymous_value(move |ctx| Ok(annexes::find_public(ctx, &path.poll, &path.sha256)?))
+        .await?;
+    send_annex(&call, &title, annex).await
+}

@@ -1,0 +1,174 @@
+//! Casting ballots and fetching their receipts.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::short_code::ShortCode;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::ballot::Ballot;
+use yepiao_flows::base::expiry;
+use yepiao_flows::voting::casting::cast::{self, IncomingBallot};
+use yepiao_flows::{Error, FieldError, Refusal};
+use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Answer, Call, Code, PathParams, Public, PublicPollPath, Result, Router, add_routes,
+};
+use yepiao_store::ids::PollId;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        cast_ballot: Public,
+        find_receipt: Public,
+        find_trackers: Public,
+    });
+}
+
+/// An encrypted and signed ballot.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewBallot {
+    /// The ballot's JSON. It is sent as a string because the signature covers its exact bytes.
+    ballot: String,
+    /// Base64-encoded hints that speed up verification. They are not signed or stored, and never
+    /// affect whether a ballot is valid.
+    hints: Option<String>,
+}
+
+/// The service's signed confirmation that a ballot is logged.
+#[derive(Serialize, ToSchema)]
+struct Receipt {
+    /// A signed note with the ballot's index in the log.
+    receipt: String,
+    /// The tracker (查票码): the ballot's SHA-256 digest, encoded in base64.
+    tracker: String,
+}
+
+/// Path parameters of a ballot's tracker.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct TrackerPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The tracker, with `-` and `_` instead of `+` and `/`.
+    tracker: String,
+}
+
+/// Path parameters that select ballots by a tracker prefix.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ShortCodePath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored,
+    /// and full-width characters are accepted. I and L are read as 1, O as 0.
+    #[param(example = "K7P4-92XD-M3TA")]
+    code: String,
+}
+
+/// The ballots that match a short code.
+#[derive(Serialize, ToSchema)]
+struct Trackers {
+    /// The full trackers in base64. The list is empty if no ballot matches, and almost never has
+    /// more than one entry.
+    trackers: Vec<String>,
+}
+
+/// Cast a ballot.
+///
+/// The response is sent once the ballot is permanently logged. Sending the same ballot again
+/// returns the same receipt. The bearer token is the voter's, from `…/cast-sessions/confirm`.
+///
+/// The voter's device encrypts the ballot. Use `yepiao vote` or the JavaScript module at
+/// `/api/ballot.mjs`, or implement section 4 of the [ballot format](/api/docs/belenios-format.md).
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/ballots",
+    tag = "voting",
+    params(PublicPollPath),
+    request_body = NewBallot,
+    responses((status = 201, description = "Accepted and logged", body = Receipt))
+)]
+async fn cast_ballot(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewBallot, LARGE_BODY_LIMIT>,
+) -> Answer {
+    let result = async {
+        let NewBallot { ballot, hints } = body.read()?;
+        let claims = call.voter_claims(&path.poll).ok_or(Refusal::CastSessionEnded)?;
+        let poll = call.ballot_queue()?.get_poll(path.poll.clone()).await?;
+        let parsed = Ballot::parse(ballot.as_bytes()).map_err(|_| Refusal::BallotFalse)?;
+
+        // Voters can submit only their own ballots, not one that somebody else made.
+        if parsed.credential.to_string() != claims.sub {
+            return Err(Refusal::BallotOfAnother.into());
+        }
+
+        let digest = Digest::of(ballot.as_bytes());
+        let tracker = digest.to_base64();
+        let incoming = IncomingBallot {
+            session_id: claims.sid,
+            credential: parsed.credential,
+            digest,
+            ballot,
+        };
+        let receipt = call.ballot_queue()?.cast(poll, incoming, parsed, hints).await?;
+        reply::json(201, &Receipt { receipt, tracker })
+    };
+
+    let result: Result<_> = result.await;
+    Ok(reply::send(result.map_err(|failure| call.problem(failure))?))
+}
+
+/// Get the receipt of a ballot.
+///
+/// Use this if a ballot was cast but the response was lost.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/receipts/{tracker}",
+    tag = "voting",
+    params(TrackerPath),
+    responses((status = 200, description = "The receipt", body = Receipt))
+)]
+async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
+    let poll = call.casting_poll(&path.poll).await?;
+    let tracker = path.tracker.replace('-', "+").replace('_', "/");
+    call.look_up(move |ctx| {
+        let digest = Digest::from_base64(&tracker).ok_or(Code::NotFound)?;
+        expiry::check_not_erased(ctx, poll.poll_id())?;
+        yepiao_flows::voting::log::check_may_sign(ctx, poll.poll_id())?;
+
+        let leaf = cast::find_leaf(ctx, poll.poll_id(), &digest)?.ok_or(Error::NotFound)?;
+        let receipt = cast::sign_receipt(&poll, leaf)?.to_string();
+        reply::json(200, &Receipt { receipt, tracker: tracker.clone() })
+            .map(reply::with_immutable_cache)
+    })
+    .await
+}
+
+/// Find a ballot by its short code.
+///
+/// A match does not prove that the ballot is logged. To verify that, fetch the receipt with the
+/// full tracker.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/trackers/{code}",
+    tag = "voting",
+    params(ShortCodePath),
+    responses((status = 200, description = "The matching tracking codes", body = Trackers))
+)]
+async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
+    let poll = call.casting_poll(&path.poll).await?;
+    call.query_anonymous(move |ctx| {
+        let code = ShortCode::parse(&path.code)
+            .ok_or(Refusal::Field { field: "code", reason: FieldError::Characters })?;
+        expiry::check_not_erased(ctx, poll.poll_id())?;
+
+        let trackers = cast::find_by_short_code(ctx, poll.poll_id(), code)?
+            .into_iter()
+            .map(Digest::to_base64)
+            .collect();
+        reply::json(200, &Trackers { trackers })
+    })
+    .await
+}

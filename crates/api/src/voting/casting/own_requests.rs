@@ -1,0 +1,119 @@
+//! Requests for a slip or a paper ballot, which owners can track without signing in.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_election::roll::UnitAddress;
+use yepiao_flows::voting::casting::request_states;
+use yepiao_flows::voting::casting::requests::{self, RequestDetails, Way};
+use yepiao_flows::{FieldError, Refusal};
+use yepiao_server::http::reply;
+use yepiao_server::views::requests::OwnRequest;
+use yepiao_server::views::rolls::Unit;
+use yepiao_server::{
+    Answer, Body, Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes,
+};
+use zeroize::Zeroizing;
+
+/// A request for a slip or a paper ballot. Identify the household with either `unit` or `session`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewOwnRequest {
+    unit: Option<Unit>,
+    /// The voting session, if the requester has the slip.
+    #[schema(value_type = Option<String>)]
+    session: Option<Zeroizing<String>>,
+    way: Way,
+    /// The number for staff to call back: a mobile number, or an international number starting with
+    /// `+`. Required for `sms`, `post` and `proxy`, and not allowed otherwise.
+    #[schema(value_type = Option<String>, example = "13900002468")]
+    phone: Option<Zeroizing<String>>,
+    /// For `post`: where to send the ballot. Staff use it once they have checked with the owner.
+    #[schema(value_type = Option<String>, max_length = 200)]
+    address: Option<Zeroizing<String>>,
+}
+
+/// A request that was recorded.
+#[derive(Serialize, ToSchema)]
+struct CreatedOwnRequest {
+    /// Send this in the `Yepiao-Secret` header to check the request's status. It grants no other
+    /// access.
+    #[schema(value_type = String)]
+    ticket: Zeroizing<String>,
+    request: OwnRequest,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        create_own_request: Public,
+        show_own_request: Public,
+    });
+}
+
+/// Ask for a slip or a paper ballot, and learn who will bring it and when.
+///
+/// Notifies staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket
+/// for the open one. The rate limit is the same as for sign-in attempts.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/voter-requests/own",
+    tag = "voting",
+    params(PublicPollPath),
+    request_body = NewOwnRequest,
+    responses((status = 201, description = "Recorded", body = CreatedOwnRequest))
+)]
+async fn create_own_request(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewOwnRequest>,
+) -> Answer {
+    call.check_attempt_limit()?;
+    let NewOwnRequest { unit, session, way, phone, address } =
+        body.read().map_err(|failure| call.problem(failure))?;
+    let unit = unit.map(UnitAddress::from);
+    let slip = match session {
+        Some(session) => Some((call.casting_poll(&path.poll).await?, session)),
+        None => None,
+    };
+
+    let created = call.write_anonymous_value(move |ctx| {
+        let [phone, address] = [&phone, &address].map(|text| text.as_deref().map(String::as_str));
+        let details = RequestDetails::new(way, phone, address)?;
+        let id = match (&unit, &slip) {
+            (Some(unit), None) => requests::create_by_address(ctx, &path.poll, unit, &details)?,
+            (None, Some((casting_poll, session))) => {
+                requests::create_with_slip(ctx, casting_poll, session, &details)?
+            }
+            (None, None) => {
+                return Err(Refusal::Field { field: "unit", reason: FieldError::Empty }.into());
+            }
+            (Some(_), Some(_)) => {
+                return Err(Refusal::Field { field: "session", reason: FieldError::Unknown }.into());
+            }
+        };
+
+        let (ticket, progress) = request_states::issue_ticket(ctx, &path.poll, id, &details)?;
+        reply::json(201, &CreatedOwnRequest { ticket, request: progress.into() })
+    });
+    Ok(reply::send(created.await?))
+}
+
+/// Get the state of a request.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/voter-requests/own",
+    tag = "voting",
+    params(
+        PublicPollPath,
+        ("Yepiao-Secret" = String, Header, description = "The request's ticket")
+    ),
+    responses((status = 200, description = "The request", body = OwnRequest))
+)]
+fn show_own_request(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+    let ticket = call.secret();
+    call.query_anonymous(move |ctx| {
+        reply::json(
+            200,
+            &OwnRequest::from(request_states::find_by_ticket(ctx, &path.poll, &ticket)?),
+        )
+    })
+}

@@ -1,0 +1,136 @@
+//! Reminders by SMS (催票).
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::casting::reminders;
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
+
+use crate::voting::casting::sessions::SessionBody;
+
+/// A voter's reminder.
+#[derive(Serialize, ToSchema)]
+struct VoterReminder {
+    /// When the reminder will be sent.
+    at: Rfc3339,
+}
+
+/// The stairwell (单元) whose voters should be reminded. Write its name exactly as in the turnout
+/// list.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewStairReminder {
+    building: String,
+    stair: String,
+}
+
+/// A reminder for the voters of one stairwell (单元).
+#[derive(Serialize, ToSchema)]
+struct StairReminder {
+    building: String,
+    stair: String,
+    /// When the messages are sent.
+    at: Rfc3339,
+}
+
+impl From<reminders::StairReminder> for StairReminder {
+    fn from(row: reminders::StairReminder) -> Self {
+        Self { building: row.building, stair: row.stair, at: to_rfc3339(row.sent_at) }
+    }
+}
+
+/// A summary of a poll's reminders.
+#[derive(Serialize, ToSchema)]
+struct ReminderSummary {
+    /// The number of voters who asked for a reminder.
+    requested: i64,
+    /// The reminders sent to the voters of a stairwell, oldest first.
+    stairs: Vec<StairReminder>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        request_reminder: Public,
+        remind_stair: Access::community(Permission::Conduct),
+        list_reminders: Access::poll(Permission::SeeTurnout).read_only(),
+    });
+}
+
+/// Ask for a reminder by SMS.
+///
+/// The reminder is sent once, about two days before voting ends. If fewer than four days are left,
+/// it is sent halfway through the remaining time. No second factor is needed.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/cast-sessions/reminder",
+    tag = "voting",
+    params(PublicPollPath),
+    request_body = SessionBody,
+    responses((status = 200, description = "Scheduled", body = VoterReminder))
+)]
+async fn request_reminder(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<SessionBody>,
+) -> Answer {
+    let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
+    let poll = call.casting_poll(&path.poll).await?;
+    let send_at = call
+        .write_anonymous_value(move |ctx| Ok(reminders::request_reminder(ctx, &poll, &session)?))
+        .await?;
+    call.to_response(reply::json(200, &VoterReminder { at: to_rfc3339(send_at) }))
+}
+
+/// Remind the voters in a stairwell who have not voted yet.
+///
+/// The chair can do this at most once every three days per stairwell. Messages are held back
+/// between 21:00 and 08:00. The response does not reveal the recipients.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/reminders",
+    tag = "voting",
+    params(PollPath),
+    request_body = NewStairReminder,
+    responses((status = 202, description = "Queued", body = StairReminder))
+)]
+fn remind_stair(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewStairReminder>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let NewStairReminder { building, stair } = body.read()?;
+        reply::json(
+            202,
+            &StairReminder::from(reminders::remind_stair(ctx, access, &poll, building, stair)?),
+        )
+    })
+}
+
+/// List the reminders sent to whole stairwells, and count the reminders that voters requested.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/reminders",
+    tag = "voting",
+    params(PollPath),
+    responses((status = 200, description = "The reminders", body = ReminderSummary))
+)]
+fn list_reminders(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let (requested, stairs) = reminders::reminder_summary(ctx, access, &poll)?;
+        reply::json(
+            200,
+            &ReminderSummary {
+                requested,
+                stairs: stairs.into_iter().map(StairReminder::from).collect(),
+            },
+        )
+    })
+}

@@ -1,0 +1,123 @@
+//! Voting for owners who live elsewhere. They exchange the serial that they got by SMS for their
+//! credential. The page is the same for all polls, because the serial identifies the poll.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::message::set::CodeUse;
+use yepiao_flows::Context;
+use yepiao_flows::voting::casting::remote::{self, ReleaseInput};
+use yepiao_server::http::reply;
+use yepiao_server::views::sms::SmsUnavailable;
+use yepiao_server::{Answer, Body, Call, Public, Result, Router, add_routes};
+use zeroize::Zeroizing;
+
+use crate::voting::casting::sessions::CodeSent;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        request_code: Public,
+        release_credential: Public,
+    });
+}
+
+/// Returns the lookup that identifies a voter by the serial that was sent to them.
+fn identify_by(serial: Zeroizing<String>) -> impl Fn(&mut Context<'_>) -> Result<String> {
+    move |ctx| Ok(remote::find_slip_id(ctx, &serial)?.into())
+}
+
+/// A slip sent by SMS.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SentSlip {
+    /// The serial in the message. Spaces, hyphens and lower case are accepted.
+    #[schema(value_type = String, max_length = 64, example = "K7P4-92XD")]
+    serial: Zeroizing<String>,
+}
+
+/// The information that proves the voter's identity.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = ReleaseAsked)]
+struct CredentialRequest {
+    #[schema(value_type = String, max_length = 64, example = "K7P4-92XD")]
+    serial: Zeroizing<String>,
+    /// The `challenge` returned when the code was sent.
+    #[schema(max_length = 64)]
+    challenge: String,
+    /// The code from the SMS.
+    #[schema(value_type = String, max_length = 64)]
+    code: Zeroizing<String>,
+    /// The last four characters of the voter's ID number.
+    #[schema(value_type = String, max_length = 16)]
+    last_four: Zeroizing<String>,
+}
+
+/// The credential that is given to a verified voter. Only the voter's page may use it.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Released)]
+struct CredentialResponse {
+    /// The poll's id.
+    poll: String,
+    /// The secret credential. In the link on a printed slip, this is the text between `#` and the
+    /// serial.
+    #[schema(value_type = String)]
+    credential: Zeroizing<String>,
+    /// A single-use secret that proves the code was entered. If the page sends it back when
+    /// starting a session within ten minutes, no second code is needed.
+    #[schema(value_type = String)]
+    release: Zeroizing<String>,
+}
+
+/// Send a code for a slip that was delivered by SMS.
+///
+/// The code goes to the phone that received the slip. The serial of a printed slip is treated as
+/// unknown and refused.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/sent-slips/code",
+    tag = "voting",
+    operation_id = "ask_for_code",
+    request_body = SentSlip,
+    responses((status = 201, description = "Sent", body = CodeSent))
+)]
+async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
+    call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
+    let SentSlip { serial } = body.read().map_err(|failure| call.problem(failure))?;
+    let sent = call.write_for_voter(identify_by(serial.clone()), move |ctx| {
+        Ok(remote::send_code(ctx, &serial)?)
+    });
+    let (sent_code, phone) = sent.await?;
+    Ok(reply::send(
+        reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable))
+            .map_err(|failure| call.problem(failure))?,
+    ))
+}
+
+/// Get the credential of a slip that was delivered by SMS.
+///
+/// Requires the serial, the code and the last four characters of the ID number. Each retrieval is
+/// logged.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/sent-slips/release",
+    tag = "voting",
+    operation_id = "release",
+    request_body = CredentialRequest,
+    responses((status = 200, description = "Released", body = CredentialResponse))
+)]
+async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer {
+    call.check_attempt_limit()?;
+    let CredentialRequest { serial, challenge, code, last_four } =
+        body.read().map_err(|failure| call.problem(failure))?;
+
+    let result = call.write_for_voter(identify_by(serial.clone()), move |ctx| {
+        let entry = ReleaseInput { challenge: &challenge, code: &code, last_four: &last_four };
+        Ok(remote::release(ctx, &serial, &entry)?)
+    });
+    let remote::ReleasedCredential { poll, credential, release_token: release } =
+        result.await?.map_err(|refusal| call.problem(refusal.into()))?;
+
+    let body = CredentialResponse { poll: poll.into(), credential, release };
+    Ok(reply::send(reply::json(200, &body).map_err(|failure| call.problem(failure))?))
+}

@@ -1,0 +1,189 @@
+//! Requests for a paper ballot or a new slip.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_election::roll::UnitAddress;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::casting::callbacks::{self, Callback};
+use yepiao_flows::voting::casting::requests::{self, RequestKind, Way};
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::views::identity_checks::LiveMethod;
+use yepiao_server::{
+    Access, Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Public,
+    PublicPollPath, Router, StaffCall, add_routes,
+};
+use yepiao_store::ids::{PollId, VoterRequestId};
+use zeroize::Zeroizing;
+
+/// Path parameters of a voter's request.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct VoterRequestPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The request's id.
+    #[param(value_type = String)]
+    request: VoterRequestId,
+}
+
+/// A request for a paper ballot or a new slip. It identifies the voter by address, which can be in
+/// any format.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewVoterRequest {
+    #[schema(max_length = 100, example = "3")]
+    building: String,
+    /// The stairwell (单元). Empty if the building has none.
+    #[serde(default)]
+    #[schema(max_length = 100, example = "2")]
+    stair: String,
+    #[schema(max_length = 100, example = "501")]
+    room: String,
+    wants: RequestKind,
+}
+
+/// The phone numbers that were left with a request.
+#[derive(Serialize, ToSchema)]
+struct RequestCallbacks {
+    /// Oldest first.
+    callbacks: Vec<RequestCallback>,
+    /// The roll's numbers. Only a call to one of these can approve an address.
+    #[schema(value_type = Vec<String>)]
+    numbers_to_call: Vec<Zeroizing<String>>,
+}
+
+/// A number to call back. Anybody can leave one, so check who answers.
+#[derive(Serialize, ToSchema)]
+struct RequestCallback {
+    way: Way,
+    #[schema(value_type = String)]
+    phone: Zeroizing<String>,
+    /// Where the caller wants the paper ballot posted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, nullable = false)]
+    address: Option<Zeroizing<String>>,
+    is_address_approved: bool,
+}
+
+impl From<Callback> for RequestCallback {
+    fn from(Callback { way, phone, address, is_address_approved }: Callback) -> Self {
+        Self { way, phone, address, is_address_approved }
+    }
+}
+
+/// An address that the owner has confirmed.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct AddressApproval {
+    /// The address, exactly as the request has it.
+    #[schema(value_type = String, max_length = 200)]
+    address: Zeroizing<String>,
+    method: LiveMethod,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        request_by_address: Public,
+        approve_address: Access::poll(Permission::DeliverSlips),
+        show_callbacks: Access::poll(Permission::DeliverSlips).changing_nothing(),
+        finish_request: Access::poll(Permission::DeliverSlips),
+    });
+}
+
+/// Ask for a paper ballot or a new slip, by address.
+///
+/// Notifies staff; nothing is voided. The response is the same for every address on the roll. A
+/// repeated request creates no duplicate. The rate limit is the same as for sign-in attempts.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/voter-requests",
+    tag = "voting",
+    params(PublicPollPath),
+    request_body = NewVoterRequest,
+    responses((status = 204, description = "Recorded"))
+)]
+async fn request_by_address(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<NewVoterRequest>,
+) -> Answer {
+    call.check_attempt_limit()?;
+    let NewVoterRequest { building, stair, room, wants: kind } =
+        body.read().map_err(|failure| call.problem(failure))?;
+    let unit = UnitAddress { building, stair, room };
+    call.write_anonymous_value(move |ctx| {
+        Ok(requests::create_by_address(ctx, &path.poll, &unit, &kind.into())?)
+    })
+    .await?;
+    Ok(reply::send(reply::no_content()))
+}
+
+/// Approve the address to which a paper ballot is posted.
+///
+/// Anybody can leave an address for any flat. First ask the owner in person, by video, or by calling
+/// a number that came with the roll. Her ballot then prints with this address.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/approve-address",
+    tag = "voting",
+    params(CommunityPath, VoterRequestPath),
+    request_body = AddressApproval,
+    responses((status = 204, description = "Approved"))
+)]
+fn approve_address(
+    call: StaffCall,
+    path: PathParams<VoterRequestPath>,
+    body: Body<AddressApproval>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let AddressApproval { address, method } = body.read()?;
+        callbacks::approve_address(ctx, access, &poll, &path.request, &address, method.into())?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Get the callback numbers that absent owners left with a request.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
+    tag = "voting",
+    params(CommunityPath, VoterRequestPath),
+    responses((status = 200, description = "The numbers", body = RequestCallbacks))
+)]
+async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Answer {
+    let response = call.write_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let contacts = callbacks::load_and_log_access(ctx, access, &poll, &path.request)?;
+        let view = RequestCallbacks {
+            callbacks: contacts.callbacks.into_iter().map(RequestCallback::from).collect(),
+            numbers_to_call: contacts.numbers_to_call,
+        };
+        reply::json(200, &view)
+    });
+    Ok(reply::send(response.await?))
+}
+
+/// Mark a request as done.
+///
+/// This is not needed after replacing the slip or handing over the paper ballot, because these
+/// close the request automatically.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done",
+    tag = "voting",
+    params(CommunityPath, VoterRequestPath),
+    responses((status = 204, description = "Done"))
+)]
+fn finish_request(call: StaffCall, path: PathParams<VoterRequestPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        requests::mark_done(ctx, access, &poll, &path.request)?;
+        Ok(reply::no_content())
+    })
+}

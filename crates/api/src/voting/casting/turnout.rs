@@ -1,0 +1,258 @@
+//! Turnout by number of people and by area. Choices are never shown.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_assembly::search::Search;
+use yepiao_election::language::Text;
+use yepiao_flows::Permission;
+use yepiao_flows::accounts::staff;
+use yepiao_flows::voting::casting::estimate::{self, Coverage};
+use yepiao_flows::voting::casting::turnout::{self, Turnout};
+use yepiao_flows::voting::{log, polls};
+use yepiao_server::http::reply;
+use yepiao_server::render::workbook::Cell;
+use yepiao_server::views::PeopleAndArea;
+use yepiao_server::views::estimate::TurnoutEstimate;
+use yepiao_server::{
+    Access, Answer, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath, Router,
+    StaffCall, add_routes,
+};
+
+use crate::list::{Column, ListRow, Order, accepts_workbook, send_workbook};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_turnout: Public,
+        count_by_stair: Access::poll(Permission::SeeTurnout).read_only(),
+        count_by_day: Access::poll(Permission::SeeTurnout).read_only(),
+    });
+}
+
+/// The turnout, together with the total number and area of all eligible voters.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Turnout)]
+struct TurnoutView {
+    took_part: PeopleAndArea,
+    entitled: PeopleAndArea,
+}
+
+impl From<Turnout> for TurnoutView {
+    fn from(turnout: Turnout) -> Self {
+        Self { took_part: turnout.took_part.into(), entitled: turnout.entitled.into() }
+    }
+}
+
+/// Turnout of a whole poll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OfAll)]
+struct PollTurnout {
+    /// The turnout so far. It is missing during voting if the rule set requires it to be hidden.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    turnout: Option<TurnoutView>,
+    /// Whether the area in `took_part` is rounded down to a multiple of 5% of the roll. It is until
+    /// the last ballot has been logged, because each increase would identify a flat.
+    area_is_rounded: bool,
+    /// Whether two thirds of the voters and of the area have taken part, judging by the exact
+    /// figures. It is missing whenever `turnout` is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    quorum_reached: Option<bool>,
+    /// Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
+    /// be so many that `turnout` says little, and otherwise `partial`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    coverage: Option<Coverage>,
+}
+
+/// The turnout of one stairwell (单元).
+#[derive(Serialize, ToSchema)]
+#[schema(as = OfStair)]
+struct StairTurnout {
+    building: String,
+    stair: String,
+    turnout: TurnoutView,
+    /// The number of voters whose valid slip or paper ballot was delivered (已送达).
+    handed_over: u64,
+    /// The names of the canvassers assigned to this building.
+    canvassers: Vec<String>,
+    /// The recorded voters plus those ticked at a ballot box. Present if the poll has an `estimate`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    estimated: Option<PeopleAndArea>,
+}
+
+impl StairTurnout {
+    fn with_boxes(&self) -> &PeopleAndArea {
+        self.estimated.as_ref().unwrap_or(&self.turnout.took_part)
+    }
+}
+
+fn count_to_cell(count: u64) -> Cell {
+    Cell::from_option(i64::try_from(count).ok(), Cell::Number)
+}
+
+impl ListRow for StairTurnout {
+    const NAME: &'static str = "turnout";
+    const TITLE: Text = ["投票情况", "Turnout"];
+    const ORDERS: &'static [Order<Self>] = &[Order::Natural("address")];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["楼栋", "Building"], |row| Cell::text(&row.building)),
+        Column(["单元", "Stairwell"], |row| Cell::text(&row.stair)),
+        Column(["三长", "Canvassers"], |row| Cell::Text(row.canvassers.join("、"))),
+        Column(["应投人数", "Voters"], |row| count_to_cell(row.turnout.entitled.people)),
+        Column(["已投人数", "Voted"], |row| count_to_cell(row.turnout.took_part.people)),
+        Column(["应投面积", "Eligible area"], |row| Cell::Area(row.turnout.entitled.area)),
+        Column(["已投面积", "Area that has voted"], |row| {
+            Cell::Area(row.turnout.took_part.area)
+        }),
+        // It includes paper ballots, but people's formulas refer to the released heading.
+        Column(["通知单已送达", "Slips delivered"], |row| count_to_cell(row.handed_over)),
+        Column(["已投和已投箱人数", "Voted or seen at a box"], |row| {
+            count_to_cell(row.with_boxes().people)
+        }),
+        Column(["已投和已投箱面积", "Area including the boxes"], |row| {
+            Cell::Area(row.with_boxes().area)
+        }),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.building.clone(), self.stair.clone()]
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        search.is_in(&self.building)
+    }
+}
+
+/// Turnout of all stairwells that the caller may see.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Stairs)]
+struct TurnoutByStair {
+    stairs: Vec<StairTurnout>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    estimate: Option<TurnoutEstimate>,
+}
+
+/// The cumulative turnout at the end of a day.
+#[derive(Serialize, ToSchema)]
+struct TurnoutDay {
+    /// The date in the community's time zone.
+    #[schema(format = Date)]
+    day: String,
+    took_part: PeopleAndArea,
+    /// `took_part` plus the ticks entered by then. Present while ballot boxes may hold votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    estimated: Option<PeopleAndArea>,
+}
+
+/// The turnout by day.
+#[derive(Serialize, ToSchema)]
+struct TurnoutDays {
+    /// One entry per day, from the opening until today or the end of voting. The last entry is the
+    /// total turnout.
+    days: Vec<TurnoutDay>,
+    entitled: PeopleAndArea,
+}
+
+/// Get a poll's turnout by number of people and by area.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/turnout",
+    tag = "voting",
+    operation_id = "public",
+    params(PublicPollPath),
+    responses((status = 200, description = "The turnout so far", body = PollTurnout))
+)]
+async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
+    let poll = call.casting_poll(&path.poll).await?;
+    call.query_anonymous(move |ctx| {
+        let has_voting_ended = log::head(ctx, poll.poll_id())?.leaves_public;
+        let turnout = turnout::public_turnout(ctx, &poll, has_voting_ended)?;
+        let coverage = match turnout.filter(|_| !has_voting_ended) {
+            Some(recorded) => {
+                let stored = polls::load_as_system(ctx, poll.poll_id())?;
+                estimate::judge_recorded(ctx, &stored, recorded)?
+            }
+            None => None,
+        };
+
+        let shown =
+            if has_voting_ended { turnout } else { turnout.map(Turnout::with_rounded_area) };
+        let view = PollTurnout {
+            turnout: shown.map(TurnoutView::from),
+            area_is_rounded: !has_voting_ended,
+            quorum_reached: turnout.map(Turnout::has_quorum),
+            coverage,
+        };
+        Ok(reply::with_one_minute_cache(reply::json(200, &view)?))
+    })
+    .await
+}
+
+/// Get turnout and delivered slips by building and stairwell.
+///
+/// Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
+/// `Accept` header asks for it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/turnout",
+    tag = "voting",
+    operation_id = "by_stair",
+    params(PollPath),
+    responses((status = 200, description = "The turnout so far", body = TurnoutByStair))
+)]
+async fn count_by_stair(call: StaffCall, path: PathParams<PollPath>) -> Answer {
+    let view = call.query_value(move |ctx, access| {
+        let (stairs, estimate) = turnout::by_stair(ctx, access, &path.poll)?;
+        let canvassers_by_building = staff::canvassers_by_building(ctx, access)?;
+
+        let stairs = stairs.into_iter().map(|(stairwell, counts)| {
+            let (building, stair) = stairwell;
+            StairTurnout {
+                canvassers: canvassers_by_building.get(&building).cloned().unwrap_or_default(),
+                building,
+                stair,
+                turnout: counts.turnout.into(),
+                handed_over: counts.delivered_count,
+                estimated: counts.estimated.map(PeopleAndArea::from),
+            }
+        });
+        let stairs = stairs.collect();
+        Ok(TurnoutByStair { stairs, estimate: estimate.as_ref().map(TurnoutEstimate::from) })
+    });
+    let view = view.await?;
+
+    if accepts_workbook(&call) {
+        send_workbook(&call, view.stairs, 0).await
+    } else {
+        call.to_response(reply::json(200, &view))
+    }
+}
+
+/// Get the turnout by day.
+///
+/// Paper ballots are included; voided ballots are not. Canvassers get only their assigned
+/// buildings.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/turnout/days",
+    tag = "voting",
+    params(PollPath),
+    responses((status = 200, description = "The turnout so far", body = TurnoutDays))
+)]
+fn count_by_day(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let daily = turnout::daily_turnout(ctx, access, &path.poll)?;
+
+        let days = daily.days.into_iter().map(|one| TurnoutDay {
+            day: one.day.to_string(),
+            took_part: one.took_part.into(),
+            estimated: one.estimated.map(PeopleAndArea::from),
+        });
+        let view = TurnoutDays { days: days.collect(), entitled: daily.entitled.into() };
+        reply::json(200, &view)
+    })
+}

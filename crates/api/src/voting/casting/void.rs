@@ -1,0 +1,72 @@
+//! Voiding a ballot by a decision of the chair.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::casting::void;
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
+};
+use yepiao_store::ids::PollId;
+
+/// Path parameters of a voter.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct VoterBallotPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The voter's number on the roll.
+    number: i64,
+}
+
+/// The reason for voiding a ballot.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Voiding)]
+struct VoidBallotBody {
+    /// The reason, published with the name of the person who decided. It must not contain other
+    /// people's names.
+    #[schema(min_length = 1, max_length = 400)]
+    reason: String,
+}
+
+/// A voided ballot.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Voided)]
+struct VoidedBallot {
+    /// The index of the log entry that records the voiding.
+    index: u64,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        void_ballot: Access::community(Permission::Conduct),
+    });
+}
+
+/// Void (作废) a ballot that somebody else cast in the voter's name.
+///
+/// The decision is recorded in the public log. The voter can vote again until voting ends. Only the
+/// chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",
+    tag = "voting",
+    operation_id = "take_out",
+    params(CommunityPath, VoterBallotPath),
+    request_body = VoidBallotBody,
+    responses((status = 200, description = "Voided", body = VoidedBallot))
+)]
+fn void_ballot(
+    call: StaffCall,
+    path: PathParams<VoterBallotPath>,
+    body: Body<VoidBallotBody>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let index = void::void(ctx, access, &poll, path.number, &body.read()?.reason)?;
+        reply::json(200, &VoidedBallot { index })
+    })
+}

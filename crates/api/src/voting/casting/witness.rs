@@ -1,0 +1,108 @@
+//! The routes through which a teller or canvasser confirms a voter's identity.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::roles::Permission;
+use yepiao_flows::voting::casting::witness;
+use yepiao_server::http::reply;
+use yepiao_server::views::polls::BilingualText;
+use yepiao_server::views::rolls::Address;
+use yepiao_server::{
+    Access, Answer, Body, HandlerError, PathParams, PollPath, Router, StaffCall, add_routes,
+};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        look_up_voter: Access::community(Permission::Attest),
+        attest_voter: Access::community(Permission::Attest),
+    });
+}
+
+/// The slip's serial, and the digits on the voter's page.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Attestation {
+    #[schema(max_length = 64, example = "K7P4-92XD")]
+    serial: String,
+    /// The four digits on the voter's page.
+    #[schema(max_length = 16)]
+    pairing: String,
+}
+
+/// The details that a witness compares with the voter's identity document.
+#[derive(Serialize, ToSchema)]
+struct ExpectedVoter {
+    /// The flat on the slip.
+    unit: Address,
+    /// The owners' full names. The list can be empty if the voter is the developer.
+    names: Vec<String>,
+    /// The person whom the owners have chosen to vote for them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    representative: Option<String>,
+    /// Whether the voter is the developer.
+    is_developer: bool,
+    /// A warning for the witness if the flat's owners have changed, or a change is waiting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    owner_note: Option<BilingualText>,
+}
+
+/// Get a voter's flat and full name before confirming their identity.
+///
+/// The caller must be allowed to confirm this voter's identity. The access is recorded in the audit
+/// log.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/attestations/look",
+    tag = "voting",
+    params(PollPath),
+    request_body = Attestation,
+    responses((status = 200, description = "The voter", body = ExpectedVoter))
+)]
+async fn look_up_voter(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<Attestation>,
+) -> Answer {
+    let result = call.write_as_witness(move |ctx, access| {
+        let Attestation { serial, pairing } = body.read()?;
+        Ok(witness::look_up(ctx, access, &path.poll, &serial, &pairing)?)
+    });
+    let (unit, owners) =
+        result.await?.map_err(|refusal| call.problem(HandlerError::from(refusal)))?;
+
+    let voter = ExpectedVoter {
+        unit: unit.into(),
+        owner_note: owners.describe_change().map(BilingualText::from),
+        names: owners.names,
+        representative: owners.representative,
+        is_developer: owners.is_developer,
+    };
+    Ok(reply::send(reply::json(200, &voter).map_err(|failure| call.problem(failure))?))
+}
+
+/// Confirm a voter's identity.
+///
+/// Only tellers and canvassers may do this. They must first look at the voter's identity document.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/attestations",
+    tag = "voting",
+    operation_id = "attest",
+    params(PollPath),
+    request_body = Attestation,
+    responses((status = 204, description = "Confirmed, so the voter can continue"))
+)]
+async fn attest_voter(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<Attestation>,
+) -> Answer {
+    let result = call.write_as_witness(move |ctx, access| {
+        let Attestation { serial, pairing } = body.read()?;
+        Ok(witness::confirm(ctx, access, &path.poll, &serial, &pairing)?)
+    });
+    result.await?.map_err(|refusal| call.problem(HandlerError::from(refusal)))?;
+    Ok(reply::send(reply::no_content()))
+}

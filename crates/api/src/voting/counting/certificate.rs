@@ -1,0 +1,92 @@
+//! Downloads of a counted poll's signed certificate.
+
+use actix_web::HttpResponse;
+use actix_web::http::header;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::counting::{self, full_record};
+use yepiao_server::{
+    Access, Answer, Call, PathParams, PollPath, Public, PublicPollPath, QueryParams, Router,
+    StaffCall, add_routes,
+};
+
+use crate::voting::counting::VersionQuery;
+
+/// Query parameters that select one of a poll's certificates.
+#[derive(Debug, serde::Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct CertificateQuery {
+    /// Set to `true` to get the version from before any recount or annulment.
+    original: Option<bool>,
+    /// Set to `true` to get the certificate with exact areas. The answer is `403` unless the
+    /// result's `edition` is `full`, as with signed ballots.
+    exact: Option<bool>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        download_certificate: Public,
+        download_exact_certificate: Access::community(Permission::SeeExactFigures),
+    });
+}
+
+/// Download the signed certificate of the result.
+///
+/// The certificate is a compact JWS (EdDSA). Its key is in the poll's `jwks.json`, and its SHA-256
+/// is the result code. It has head counts and verdicts, but no exact area for any answer, unless
+/// the poll was counted by version 0.7.0 or earlier.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/certificate.jws",
+    tag = "counting",
+    operation_id = "certificate",
+    params(PublicPollPath, CertificateQuery),
+    responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
+)]
+async fn download_certificate(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<CertificateQuery>,
+) -> Answer {
+    let version = VersionQuery { original: query.original }.version();
+    let certificate = call
+        .query_anonymous_value(move |ctx| {
+            if query.exact != Some(true) {
+                return Ok(counting::load_result(ctx, &path.poll, version)?.public_certificate);
+            }
+            counting::check_areas_are_public(ctx, &path.poll)?;
+            Ok(counting::load_result(ctx, &path.poll, version)?.certificate)
+        })
+        .await?;
+    Ok(to_response(certificate, "public, max-age=60"))
+}
+
+/// Download the signed certificate with exact areas.
+///
+/// The public certificate has this one's SHA-256 in its field `exact`. Do not post it, because its
+/// areas can reveal a household's choice. Downloads are logged.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/certificate.jws",
+    tag = "counting",
+    params(PollPath, VersionQuery),
+    responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
+)]
+async fn download_exact_certificate(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    query: QueryParams<VersionQuery>,
+) -> Answer {
+    let certificate = call
+        .write_value(move |ctx, access| {
+            Ok(full_record::read_certificate(ctx, access, &path.poll, query.version())?)
+        })
+        .await?;
+    Ok(to_response(certificate, "no-store"))
+}
+
+fn to_response(certificate: String, cache: &'static str) -> HttpResponse {
+    HttpResponse::Ok()
+        .content_type("text/plain; charset=utf-8")
+        .insert_header((header::CACHE_CONTROL, cache))
+        .body(certificate)
+}

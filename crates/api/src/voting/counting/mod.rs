@@ -1,0 +1,45 @@
+//! Routes for the count: progress, trustees' submissions, and the files that prove the result. All
+//! are public, except those that need a trustee's link. The record is public only for a limited
+//! period.
+
+mod certificate;
+mod certified;
+mod files;
+mod full_record;
+mod keys;
+mod participants;
+mod progress;
+mod result;
+mod time_stamps;
+mod trustee;
+
+pub(crate) use files::HEAD_PATHS;
+use yepiao_flows::voting::counting::Version;
+use yepiao_server::Router;
+
+/// Query parameter that selects a version of a corrected result.
+#[derive(Debug, serde::Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct VersionQuery {
+    /// Set to `true` to get the version from before any recount or annulment. A result's state,
+    /// rulings and disclosure are always the current ones.
+    original: Option<bool>,
+}
+
+impl VersionQuery {
+    fn version(&self) -> Version {
+        if self.original == Some(true) { Version::Original } else { Version::Current }
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    progress::routes(router);
+    files::routes(router);
+    full_record::routes(router);
+    result::routes(router);
+    certificate::routes(router);
+    keys::routes(router);
+    participants::routes(router);
+    time_stamps::routes(router);
+    trustee::routes(router);
+}

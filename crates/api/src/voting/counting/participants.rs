@@ -1,0 +1,119 @@
+//! The list of participants (参加名单). It is available until the result is final.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Error;
+use yepiao_flows::voting::casting::participants;
+use yepiao_server::http::reply;
+use yepiao_server::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
+use yepiao_server::{
+    Call, Page, PathParams, PendingAnswer, Public, PublicPollPath, QueryParams, Rfc3339, Router,
+    add_routes, to_rfc3339,
+};
+use yepiao_store::ids::PollId;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_participants: Public,
+        download_extract: Public,
+    });
+}
+
+/// Path parameters of a voter of a public poll.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+struct PublicVoterPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The voter's number on the roll.
+    #[param(value_type = i64, minimum = 1)]
+    number: String,
+}
+
+/// The participants, without their choices.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Participants)]
+struct ParticipantsView {
+    /// When the result was published.
+    published_at: Rfc3339,
+    /// The deadline for objections to the result. The list is removed once the result is final.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    until: Option<Rfc3339>,
+    /// The number of participants and their total area in 0.01 m², as stated on the certificate.
+    took_part: Weights,
+    /// The participants, in the order of the roll.
+    voters: Page<RollVoter>,
+}
+
+/// List the participants with address, area and masked name.
+///
+/// The list is available from the publication of the result until the result is final. After that,
+/// the response is `410`. An owner who is listed but did not vote can object.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/participants",
+    tag = "counting",
+    operation_id = "list",
+    params(PublicPollPath, VotersQuery),
+    responses((
+        status = 200,
+        description = "A page",
+        body = ParticipantsView,
+        headers(("ETag" = String))
+    ))
+)]
+fn list_participants(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<VotersQuery>,
+) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let VotersFilter { limit, after_number: after, unit } = query.parse()?;
+        let participants = participants::load_participation_list(ctx, &path.poll)?;
+        let voters =
+            participants.list.page(unit.as_ref(), after, usize::try_from(limit).unwrap_or(0));
+
+        let view = ParticipantsView {
+            published_at: to_rfc3339(participants.published_at),
+            until: participants.public_until.map(to_rfc3339),
+            took_part: participants.turnout.into(),
+            voters: Page::new(voters, limit, |voter| [voter.number.to_string()], RollVoter::from),
+        };
+
+        // Forbid indexing. Like the roll, the list is public for a limited time, and a search
+        // engine would keep it for longer.
+        let response = reply::with_header(
+            reply::json(200, &view)?,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        );
+        Ok(reply::with_one_minute_cache(response))
+    })
+}
+
+/// Download a voter's proof of participation (参加证明).
+///
+/// The proof is a signed note which states only that a ballot for this voter's flats was counted.
+/// `yepiao verify --extract` checks it against the record. It is available for as long as the list
+/// of participants is. Returns `404` for voters who did not take part.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/voters/{number}/extract",
+    tag = "counting",
+    params(PublicVoterPath),
+    responses((
+        status = 200,
+        description = "A signed note",
+        body = String,
+        content_type = "text/plain"
+    ))
+)]
+fn download_extract(call: Call, path: PathParams<PublicVoterPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let number = path.number.parse().ok().ok_or(Error::NotFound)?;
+        let note = reply::raw(participants::load_public_extract(ctx, &path.poll, number)?);
+        let note = reply::with_header(note, "Content-Type", "text/plain; charset=utf-8".into());
+        Ok(reply::with_header(note, "X-Robots-Tag", "noindex, nofollow, noarchive".into()))
+    })
+}

@@ -1,0 +1,165 @@
+//! Progress of a count.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_assembly::course::Phase;
+use yepiao_crypto::hash::Digest;
+use yepiao_flows::voting::counting::{self, Progress, TrusteeProgress};
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Call, PathParams, PendingAnswer, Public, PublicPollPath, Rfc3339, Router, add_routes,
+    to_rfc3339,
+};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_progress: Public,
+    });
+}
+
+/// The stage of a count.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum CountStage {
+    /// Voting has not ended.
+    Voting,
+    /// The tellers are counting the paper ballots.
+    Paper,
+    /// The service is adding up the encrypted ballots.
+    Adding,
+    /// The trustees are checking the record and signing the closing statement.
+    Signing,
+    /// Enough trustees have signed, and they are now decrypting the sums.
+    Decrypting,
+    /// The service is computing the result and writing the record.
+    Opening,
+    /// The result is available.
+    Counted,
+    /// The poll was cancelled.
+    Cancelled,
+}
+
+/// The progress of a count, including each trustee's status.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CountShown)]
+pub(super) struct CountProgress {
+    /// The poll's id.
+    poll: String,
+    /// The poll's title.
+    title: String,
+    stage: CountStage,
+    /// The closing statement that the trustees sign. It covers both encrypted sums, and the log up
+    /// to the entry for the paper tally sheet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    statement: Option<String>,
+    /// The SHA-256 of the closing statement. The trustees compare it with each other by telephone.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    statement_digest: Option<String>,
+    /// Number of ballots in the sums.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    ballots: Option<i64>,
+    /// How many holders of the joint key are needed to decrypt the totals.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    threshold: Option<i64>,
+    trustees: Vec<TrusteeStatus>,
+}
+
+/// One trustee's progress in the count.
+#[derive(Serialize, ToSchema)]
+#[schema(as = TrusteePart)]
+struct TrusteeStatus {
+    /// The trustee's number, starting at 1.
+    place: i64,
+    name: String,
+    /// When the trustee signed the statement.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    signed_at: Option<Rfc3339>,
+    /// The exact text of the signed statement. It saves the other trustees from loading and
+    /// checking the record again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    signature: Option<String>,
+    /// When the trustee submitted the shares of both sums.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    shared_at: Option<Rfc3339>,
+}
+
+impl From<TrusteeProgress> for TrusteeStatus {
+    fn from(trustee: TrusteeProgress) -> Self {
+        let TrusteeProgress {
+            number: place,
+            name,
+            signed_at,
+            signature,
+            shares_submitted_at: shared_at,
+        } = trustee;
+        Self {
+            place,
+            name,
+            signed_at: signed_at.map(to_rfc3339),
+            signature,
+            shared_at: shared_at.map(to_rfc3339),
+        }
+    }
+}
+
+impl From<Progress> for CountProgress {
+    fn from(progress: Progress) -> Self {
+        let Progress { poll, title, phase, row, threshold, trustees } = progress;
+        let stage = match (phase, &row) {
+            (Phase::Cancelled, _) => CountStage::Cancelled,
+            (phase, _) if phase < Phase::Closed => CountStage::Voting,
+            (phase, _) if phase > Phase::Closed => CountStage::Counted,
+            (_, None) => CountStage::Paper,
+            (_, Some(row)) => match (&row.statement, row.signed_at, row.complete_at) {
+                (None, _, _) => CountStage::Adding,
+                (Some(_), None, _) => CountStage::Signing,
+                (Some(_), Some(_), None) => CountStage::Decrypting,
+                (Some(_), Some(_), Some(_)) => CountStage::Opening,
+            },
+        };
+
+        let (statement, ballots) = row.map_or((None, None), |row| (row.statement, row.ballots));
+        let statement_digest =
+            statement.as_ref().map(|statement| Digest::of(statement.as_bytes()).to_string());
+        let trustees = trustees.into_iter().map(TrusteeStatus::from).collect();
+
+        Self {
+            poll: poll.into(),
+            title,
+            stage,
+            statement,
+            statement_digest,
+            ballots,
+            threshold,
+            trustees,
+        }
+    }
+}
+
+/// Get the progress of a count.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/count",
+    tag = "counting",
+    operation_id = "how_far",
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The progress",
+        body = CountProgress,
+        headers(("ETag" = String))
+    ))
+)]
+fn show_progress(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let progress = CountProgress::from(counting::progress(ctx, &path.poll)?);
+        Ok(reply::with_no_cache(reply::json(200, &progress)?))
+    })
+}

@@ -1,0 +1,88 @@
+//! Door-to-door visits (上门).
+
+mod homes;
+mod sheets;
+mod ticks;
+mod views;
+mod visits;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::doors::{photos, unreachable};
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::outside::gateway::host;
+use yepiao_server::{
+    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
+};
+use yepiao_store::voting::visit::PhotoRule;
+
+/// The rule that says which deliveries need a photo.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewPhotoRule {
+    photo_rule: PhotoRule,
+}
+
+/// The draft of a public notice.
+#[derive(Serialize, ToSchema)]
+struct DeliveryNotice {
+    /// The notice's id.
+    notice: String,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        set_photo_rule: Access::community(Permission::Conduct),
+        draft_delivery_notice: Access::community(Permission::Prepare),
+    });
+    homes::routes(router);
+    sheets::routes(router);
+    ticks::routes(router);
+    visits::routes(router);
+}
+
+/// Set which deliveries need a photo.
+///
+/// A delivery without the required photo is still recorded, but it is marked in the register. Only
+/// the chair may set the rule.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule",
+    tag = "slips",
+    params(PollPath),
+    request_body = NewPhotoRule,
+    responses((status = 204, description = "Set"))
+)]
+fn set_photo_rule(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewPhotoRule>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        photos::set_rule(ctx, access, &poll, body.read()?.photo_rule)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Draft the public notice for owners who were not reached (送达公告).
+///
+/// The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is
+/// frozen and posted like any other notice. Only the preparatory group may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/doors/notice",
+    tag = "slips",
+    params(PollPath),
+    responses((status = 201, description = "Drafted", body = DeliveryNotice))
+)]
+fn draft_delivery_notice(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let draft = unreachable::draft_notice(ctx, access, &poll, host(service.public_url()))?;
+        reply::json(201, &DeliveryNotice { notice: draft.row.id.into() })
+    })
+}

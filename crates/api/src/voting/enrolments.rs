@@ -1,0 +1,108 @@
+//! A poll's routes for registered owners.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Context;
+use yepiao_flows::voting::enrolments::{link, queue};
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::views::rolls::Address;
+use yepiao_server::{
+    Answer, Body, Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes,
+};
+use zeroize::Zeroizing;
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        deliver_links: Public,
+        count_registrations: Public,
+    });
+}
+
+/// Identifies an enrolled phone.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct LinkRequest {
+    /// The registration's key.
+    #[schema(value_type = String, max_length = 300)]
+    key: Zeroizing<String>,
+}
+
+/// A ballot link. It works like the one on a slip, but only together with the registration's key.
+#[derive(Serialize, ToSchema)]
+struct DeliveredLink {
+    unit: Address,
+    #[schema(value_type = String)]
+    link: Zeroizing<String>,
+}
+
+/// An owner has several links if she shares some of her flats with other people.
+#[derive(Serialize, ToSchema)]
+struct DeliveredLinks {
+    items: Vec<DeliveredLink>,
+}
+
+/// The registrations of the 180 days before voting ends. An owner without a slip is waiting until she
+/// has two approvals. A registration that is later withdrawn or retaken drops out, and hers is
+/// waiting again if it moves to another phone.
+#[derive(Serialize, ToSchema)]
+struct RegistrationCounts {
+    approved: i64,
+    waiting: i64,
+    rejected: i64,
+}
+
+/// Get your ballot link without a slip.
+///
+/// Two staff members must each have approved the registration in person, by video or by phone.
+/// Voting must be open. Open the link as usual, and send the key to `cast-sessions/check`. Each call
+/// replaces the links from the one before.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/polls/{poll}/ballot-links",
+    tag = "voting",
+    params(PublicPollPath),
+    request_body = LinkRequest,
+    responses((status = 200, description = "The links", body = DeliveredLinks))
+)]
+async fn deliver_links(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    body: Body<LinkRequest>,
+) -> Answer {
+    let LinkRequest { key } = body.read().map_err(|failure| call.problem(failure))?;
+    let origin = call.service().web_origin().to_owned();
+
+    let poll = path.poll.clone();
+    let key_copy = key.clone();
+    let identify =
+        move |ctx: &mut Context<'_>| Ok(link::find_claim_id(ctx, &poll, &key_copy)?.into());
+
+    let response = call.write_for_voter(identify, move |ctx| {
+        let poll = &path.poll;
+        let items = link::deliver(ctx, poll, &key)?.into_iter().map(|ballot| DeliveredLink {
+            link: Zeroizing::new(format!("{origin}/v/{poll}#{}", *ballot.fragment)),
+            unit: ballot.unit.into(),
+        });
+        reply::json(200, &DeliveredLinks { items: items.collect() })
+    });
+    Ok(reply::send(response.await?))
+}
+
+/// Count the registrations that were approved, rejected or left waiting.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/registrations",
+    tag = "public",
+    params(PublicPollPath),
+    responses((status = 200, description = "The counts", body = RegistrationCounts))
+)]
+fn count_registrations(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let (poll, _) = polls::load_public(ctx, &path.poll)?;
+        let queue::PublicCounts { approved, waiting, rejected } =
+            queue::count_for_poll(ctx, &poll)?;
+        let counts = RegistrationCounts { approved, waiting, rejected };
+        Ok(reply::with_one_minute_cache(reply::json(200, &counts)?))
+    })
+}

@@ -1,0 +1,238 @@
+//! Scans and photos in the folders of a poll.
+
+use std::collections::HashSet;
+
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::audit::{self, Action};
+use yepiao_flows::base::files;
+use yepiao_flows::voting::documents::{self, Operation};
+use yepiao_flows::voting::filing::Revisions;
+use yepiao_flows::voting::{chronology, polls};
+use yepiao_flows::{Error, Permission};
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Answer, Callers, CommunityPath, NO_BODY, PathParams, PendingAnswer, Rfc3339, Router,
+    StaffCall, add_routes, to_rfc3339,
+};
+use yepiao_store::base::file::{File, StoredMediaType};
+use yepiao_store::ids::{FileId, PollId};
+
+pub(super) fn routes(router: &mut Router) {
+    // The flow checks the permission that each folder needs.
+    let staff = Access::poll(Permission::See);
+    let readers = staff
+        .described_as(Callers::With(Permission::SeeFiling))
+        .except("For some folders", &[Permission::SeeMandates, Permission::SeePapers]);
+    let writers = staff
+        .described_as(Callers::With(Permission::Prepare))
+        .except("For some folders", &[Permission::HandOverPapers, Permission::HandlePapers]);
+
+    add_routes!(router, {
+        list_documents: readers.read_only(),
+        add_document: writers,
+        download_document: readers,
+        remove_document: writers,
+    });
+}
+
+/// Path parameters of a folder.
+#[derive(Clone, Deserialize, utoipa::IntoParams)]
+struct FolderPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
+    /// signature list, or the `key` of a checklist item. For files that contain several of the
+    /// standard documents, join their keys with commas in the checklist's order: `minutes,summary`.
+    folder: String,
+}
+
+/// Path parameters of a document.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct DocumentPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The folder's name.
+    folder: String,
+    /// The document's id.
+    #[param(value_type = String)]
+    file: FileId,
+}
+
+/// A scan or photo.
+#[derive(Serialize, ToSchema)]
+struct PollDocument {
+    id: String,
+    /// `image/jpeg` or `application/pdf`.
+    media: StoredMediaType,
+    bytes: i64,
+    /// SHA-256 of the file.
+    digest: String,
+    added_at: Rfc3339,
+    /// Present and true if a recount, an annulment or a draw has since changed what the document
+    /// states. The checklist and the filing bundle leave it out.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    outdated: bool,
+    /// Present and true if the document was added after the result was filed. Anybody with
+    /// `may_add` can delete it, even though the folder's `may_remove` is false.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    after_filing: bool,
+}
+
+impl PollDocument {
+    fn new(file: File, folder: &str, revisions: &Revisions, later: &HashSet<String>) -> Self {
+        let outdated = revisions.is_file_outdated(folder, &file);
+        let after_filing = later.contains(file.id.as_str());
+        let File { id, media, bytes, digest, created_at, .. } = file;
+        Self {
+            id: id.into(),
+            media,
+            bytes,
+            digest,
+            added_at: to_rfc3339(created_at),
+            outdated,
+            after_filing,
+        }
+    }
+}
+
+/// A folder, and what the caller may do in it now.
+#[derive(Serialize, ToSchema)]
+struct PollFolder {
+    documents: Vec<PollDocument>,
+    may_add: bool,
+    may_remove: bool,
+}
+
+/// List the documents of a folder.
+///
+/// The required role depends on the kind of documents in the folder.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+    tag = "filing",
+    params(CommunityPath, FolderPath),
+    responses((status = 200, description = "Oldest first", body = PollFolder))
+)]
+fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        documents::check_access(ctx, access, &poll, &path.folder, Operation::View)?;
+
+        let revisions = Revisions::load(ctx, &poll)?;
+        let later = chronology::list_added_after_filing(ctx, &poll)?;
+        let documents = documents::list_all(ctx, &poll, &path.folder)?
+            .into_iter()
+            .map(|file| PollDocument::new(file, &path.folder, &revisions, &later))
+            .collect();
+
+        let mut is_allowed = |operation| match documents::check_access(
+            ctx,
+            access,
+            &poll,
+            &path.folder,
+            operation,
+        ) {
+            Err(Error::Refused(_)) => Ok(false),
+            result => result.map(|()| true),
+        };
+        reply::json(
+            200,
+            &PollFolder {
+                documents,
+                may_add: is_allowed(Operation::Add)?,
+                may_remove: is_allowed(Operation::Remove)?,
+            },
+        )
+    })
+}
+
+/// Add a document to a folder.
+///
+/// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required
+/// role depends on the folder: only the staff who are responsible for that kind of document may add
+/// one.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+    tag = "filing",
+    params(CommunityPath, FolderPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The scan or photo"
+    ),
+    responses((status = 201, description = "Stored", body = PollDocument))
+)]
+async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Payload) -> Answer {
+    let path_copy = path.clone();
+    call.query_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path_copy.poll)?;
+        Ok(documents::check_access(ctx, access, &poll, &path_copy.folder, Operation::Add)?)
+    })
+    .await?;
+
+    let upload = call.receive_upload(payload, files::Kind::Document).await?;
+    call.write(Bytes::from(upload.digest()), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let file = documents::add(ctx, access, &poll, &path.folder, &upload)?;
+
+        let revisions = Revisions::load(ctx, &poll)?;
+        let later = chronology::list_added_after_filing(ctx, &poll)?;
+        reply::json(201, &PollDocument::new(file, &path.folder, &revisions, &later))
+    })
+    .await
+}
+
+/// Download a document.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
+    tag = "filing",
+    params(CommunityPath, DocumentPath),
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
+async fn download_document(call: StaffCall, path: PathParams<DocumentPath>) -> Answer {
+    let pending = call.write_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        documents::check_access(ctx, access, &poll, &path.folder, Operation::View)?;
+        let document = documents::open(ctx, &poll, &path.folder, &path.file)?;
+
+        let details =
+            [("folder", path.folder.as_str().into()), ("file", path.file.as_str().into())];
+        audit::record_in_community(ctx, access, Action::LookedAtDocument, &path.poll, &details)?;
+        Ok(document)
+    });
+
+    let (file, bytes) = pending.await?;
+    Ok(reply::file(file.media.as_str(), &format!("document.{}", file.media.extension()), &bytes))
+}
+
+/// Delete a document.
+///
+/// Not possible once a vote, the count or the filing depends on the document.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
+    tag = "filing",
+    params(CommunityPath, DocumentPath),
+    responses((status = 204, description = "Deleted"))
+)]
+fn remove_document(call: StaffCall, path: PathParams<DocumentPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        documents::remove(ctx, access, &poll, &path.folder, &path.file)?;
+        Ok(reply::no_content())
+    })
+}

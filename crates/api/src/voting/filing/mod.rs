@@ -1,0 +1,359 @@
+//! The filing of a result (备案), including its sheets and scans.
+
+mod bundle;
+mod documents;
+mod sheets;
+
+use std::collections::HashSet;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::filing::holds;
+use yepiao_flows::voting::documents::{list as list_documents, list_all, list_folders_of};
+use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions};
+use yepiao_flows::voting::memos::Memo;
+use yepiao_flows::voting::{chronology, polls};
+use yepiao_flows::{FieldError, Permission, Refusal};
+use yepiao_server::http::reply;
+use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_server::{
+    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router,
+    StaffCall, add_routes,
+};
+use yepiao_store::Timestamp;
+use yepiao_store::ids::{MemoId, PollId};
+
+/// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
+/// checks that were added in later releases are reported in `warnings` instead.
+const GAP_KEYS: [&str; 4] = ["not_final", "result_not_posted", "objections", "boxes"];
+
+/// Names a folder's files in the bundle after their documents' numbers: `签字材料/02+03`.
+fn locate_scans(checklist: &[ChecklistItem], folder: &str) -> String {
+    let held = (1_u32..).zip(checklist).filter(|(_, item)| holds(folder, &item.folder));
+    let numbers: Vec<String> = held.map(|(number, _)| format!("{number:02}")).collect();
+    format!("签字材料/{}", numbers.join("+"))
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_filing: Access::community(Permission::SeeFiling).read_only(),
+        write_minutes: Access::community(Permission::Prepare),
+        record_dealing: Access::community(Permission::Prepare),
+        remove_dealing: Access::community(Permission::Prepare),
+    });
+    bundle::routes(router);
+    documents::routes(router);
+    sheets::routes(router);
+}
+
+/// Path parameters of a recorded contact with the filing office.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct OfficeContactPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The id of the recorded contact with the filing office.
+    #[param(value_type = String)]
+    dealing: MemoId,
+}
+
+/// The progress of the filing.
+#[derive(Serialize, ToSchema)]
+struct Filing {
+    /// The documents to upload. Each `key` is the name of a folder under `…/documents`.
+    checklist: Vec<FilingItem>,
+    /// Other unmet requirements: `not_final`, `result_not_posted`, `objections`, `boxes`.
+    gaps: Vec<FilingItem>,
+    /// The same `warnings` that the route `…/road` returns. They also appear on the printed
+    /// checklist.
+    warnings: Vec<FilingItem>,
+    minutes: Minutes,
+    /// The version of `minutes`. Put it in quotation marks when you send it in `If-Match`.
+    minutes_version: i64,
+    /// Contacts with the filing office, in the order in which they were recorded.
+    dealings: Vec<OfficeContactView>,
+    /// The number of files in the folder `answer`: the office's receipts and written answers.
+    answer_files: usize,
+    /// Whether uploading a photo to the `boxes` folder would satisfy the `boxes` requirement in
+    /// `gaps`. The preparatory group may upload one.
+    lacks_box_photos: bool,
+}
+
+/// A document or requirement of the filing office, in Chinese and English.
+#[derive(Serialize, ToSchema)]
+#[schema(as = FilingLine)]
+struct FilingItem {
+    key: String,
+    zh: String,
+    en: String,
+    missing: bool,
+    /// The number of uploaded files that are not outdated. Always 0 outside the checklist.
+    files: usize,
+    /// The number of files that describe an earlier result. Missing if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    outdated_files: Option<usize>,
+    /// The folders that hold the document: first its own, then any joint ones. Missing outside the
+    /// checklist.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    folders: Vec<String>,
+}
+
+/// The parts of the minutes that the service cannot fill in itself.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Minutes {
+    /// The person who chaired the meeting.
+    #[schema(max_length = 40)]
+    host: String,
+    /// The person who wrote the minutes.
+    #[schema(max_length = 40)]
+    recorder: String,
+    /// The people who attended besides the owners. This text can be empty.
+    #[schema(max_length = 500)]
+    guests: String,
+    /// Remarks. May be empty.
+    #[schema(max_length = 4000)]
+    remarks: String,
+}
+
+/// A contact with the filing office, to be recorded.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewDealing)]
+struct NewOfficeContact {
+    /// What happened: `asked` (the office wants another document, which is added to the checklist),
+    /// `handed_in`, `returned` (the office sent the filing back for correction), `accepted` or
+    /// `refused`.
+    #[schema(example = "handed_in")]
+    event: String,
+    /// The day on which the contact with the office took place. Send any timestamp on that day.
+    #[schema(format = DateTime)]
+    at: String,
+    #[schema(max_length = 100)]
+    office: String,
+    /// The name of the requested document (up to 60 characters) for `asked`, or the reason for
+    /// `returned` and `refused`. For other events, this is an optional receipt number.
+    #[schema(max_length = 1000)]
+    text: String,
+}
+
+/// A recorded contact with the filing office.
+#[derive(Serialize, ToSchema)]
+#[schema(as = DealingShown)]
+struct OfficeContactView {
+    id: String,
+    event: OfficeEvent,
+    at: Rfc3339,
+    office: String,
+    text: String,
+    /// The name of the person who recorded the contact.
+    recorded_by: String,
+    /// Present and true if this is a submission or an acceptance dated before the day of the count.
+    /// Such an entry does not satisfy any deadline.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    before_count: bool,
+    /// Present and true if the result was corrected after this submission or acceptance, so that
+    /// the filing has to be submitted again.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    outdated: bool,
+    /// Present and true if this was recorded after the result was filed, so it can be deleted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    after_filing: bool,
+}
+
+impl OfficeContactView {
+    fn new(
+        memo: Memo<OfficeExchange>,
+        counted_at: Option<Timestamp>,
+        revisions: &Revisions,
+        later: &HashSet<String>,
+    ) -> Self {
+        let outdated = revisions.is_exchange_outdated(&memo);
+        let after_filing = later.contains(memo.id.as_str());
+        let Memo { id, author, content, .. } = memo;
+        let before_count = counted_at.is_some_and(|counted_at| content.predates(counted_at));
+        let OfficeExchange { event, at, office, text } = content;
+        Self {
+            id: id.into(),
+            event,
+            at: to_rfc3339(at),
+            office,
+            text,
+            recorded_by: author,
+            before_count,
+            outdated,
+            after_filing,
+        }
+    }
+}
+
+/// Get the progress of the filing.
+///
+/// Only the preparatory group and supervisors may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing",
+    tag = "filing",
+    params(PollPath),
+    responses((status = 200, description = "The filing", body = Filing))
+)]
+fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let revisions = Revisions::load(ctx, &poll)?;
+
+        let mut checklist = Vec::new();
+        for ChecklistItem { folder, name: [zh, en] } in filing::checklist(ctx, &poll)? {
+            let folders = list_folders_of(ctx, &poll, &folder)?;
+            let mut files = Vec::new();
+            for folder in &folders {
+                files.extend(list_all(ctx, &poll, folder)?.into_iter().map(|file| (folder, file)));
+            }
+
+            let (outdated, current): (Vec<_>, Vec<_>) = files
+                .into_iter()
+                .partition(|(folder, file)| revisions.is_file_outdated(folder, file));
+            checklist.push(FilingItem {
+                key: folder,
+                zh,
+                en,
+                missing: current.is_empty(),
+                files: current.len(),
+                outdated_files: (!outdated.is_empty()).then_some(outdated.len()),
+                folders,
+            });
+        }
+
+        let gaps = filing::list_missing_steps(ctx, &poll)?.into_iter();
+        let lines = gaps.map(|(key, [zh, en])| FilingItem {
+            key: key.into(),
+            zh,
+            en,
+            missing: true,
+            files: 0,
+            outdated_files: None,
+            folders: Vec::new(),
+        });
+        let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) =
+            lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
+
+        let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
+        let exchanges = filing::list_office_exchanges(ctx, &poll)?;
+        let counted_at = filing::find_counted_at(ctx, &poll)?;
+        let later = chronology::list_added_after_filing(ctx, &poll)?;
+        let dealings = exchanges
+            .into_iter()
+            .map(|memo| OfficeContactView::new(memo, counted_at, &revisions, &later))
+            .collect();
+        let minutes = Minutes { host, recorder, guests, remarks };
+        let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
+        let lacks_box_photos = filing::lacks_box_photos(ctx, &poll)?;
+
+        reply::json(
+            200,
+            &Filing {
+                checklist,
+                gaps,
+                warnings,
+                minutes,
+                minutes_version: filing::find_minutes_version(ctx, &poll)?,
+                dealings,
+                answer_files,
+                lacks_box_photos,
+            },
+        )
+    })
+}
+
+/// Save the minutes.
+///
+/// The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the
+/// preparatory group may save.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing/minutes",
+    tag = "filing",
+    params(
+        PollPath,
+        ("If-Match" = String, Header, description = "The filing's `minutes_version`, in quotes")
+    ),
+    request_body = Minutes,
+    responses((status = 204, description = "Stored"))
+)]
+fn write_minutes(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<Minutes>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let version = version?;
+        let Minutes { host, recorder, guests, remarks } = body.read()?;
+        filing::write_minutes(
+            ctx,
+            access,
+            &poll,
+            version,
+            &filing::Minutes { host, recorder, guests, remarks },
+        )?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Record a submission to the filing office, or the office's response.
+///
+/// This does not change the poll's state; use `…/file` for that. Only the preparatory group may
+/// call this route.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings",
+    tag = "filing",
+    params(PollPath),
+    request_body = NewOfficeContact,
+    responses((status = 204, description = "Recorded"))
+)]
+fn record_dealing(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewOfficeContact>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let NewOfficeContact { event, at, office, text } = body.read()?;
+        let event = serde_json::from_value(event.into())
+            .map_err(|_| Refusal::Field { field: "event", reason: FieldError::Unknown })?;
+
+        filing::record_office_exchange(
+            ctx,
+            access,
+            &poll,
+            &OfficeExchange { event, at: parse_time_field("at", &at)?, office, text },
+        )?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Delete a contact with the filing office that was recorded by mistake.
+///
+/// Its uploaded files are also deleted. Only the preparatory group may do this. Once the result is
+/// filed, only contacts marked `after_filing` can be deleted.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}",
+    tag = "filing",
+    params(CommunityPath, OfficeContactPath),
+    responses((status = 204, description = "Deleted"))
+)]
+fn remove_dealing(call: StaffCall, path: PathParams<OfficeContactPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        filing::remove_office_exchange(ctx, access, &poll, &path.dealing)?;
+        Ok(reply::no_content())
+    })
+}

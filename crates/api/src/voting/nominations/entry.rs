@@ -1,0 +1,262 @@
+//! Nominations that were submitted on paper and are recorded by staff.
+
+use actix_web::web::Payload;
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_assembly::nomination::Origin;
+use yepiao_flows::Permission;
+use yepiao_flows::base::files::Kind;
+use yepiao_flows::voting::nominations::{self, PaperNomination};
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::views::rolls::Unit;
+use yepiao_server::{
+    Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router,
+    StaffCall, add_routes,
+};
+use zeroize::Zeroizing;
+
+use crate::voting::nominations::form::NominationForm;
+use crate::voting::nominations::{CreatedNomination, NominationPath, nomination_reply};
+
+/// The origin of a nomination.
+#[derive(Deserialize, ToSchema)]
+#[serde(tag = "type", rename_all = "snake_case", deny_unknown_fields)]
+enum NominationOrigin {
+    /// A self-nomination (自荐) on paper. The staff member who records it has seen the nominee and
+    /// an identity document.
+    SelfNominated {},
+    /// Recommended by other owners (业主推荐).
+    Owners {
+        /// The recommending voters' numbers on the published roll, in ascending order.
+        #[schema(max_items = 1000)]
+        voters: Vec<u32>,
+    },
+    /// Recommended by a neighbourhood committee or subdistrict office (居委会、街道推荐).
+    Body {
+        /// The name of the committee or office.
+        #[schema(min_length = 1, max_length = 60)]
+        name: String,
+    },
+}
+
+impl From<NominationOrigin> for Origin {
+    fn from(origin: NominationOrigin) -> Self {
+        match origin {
+            NominationOrigin::SelfNominated {} => Self::SelfNominated,
+            NominationOrigin::Owners { voters } => Self::Owners { voters },
+            NominationOrigin::Body { name } => Self::Body { name },
+        }
+    }
+}
+
+/// A nomination that was submitted on paper.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewNomination {
+    origin: NominationOrigin,
+    unit: Unit,
+    /// The name as written on the roll.
+    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    name: Zeroizing<String>,
+    /// The ID number. It is used only to distinguish people with the same name in one unit, and is
+    /// not stored.
+    #[schema(value_type = Option<String>, max_length = 40)]
+    id_number: Option<Zeroizing<String>>,
+    /// The nominee's phone number. Defaults to the number on the roll.
+    #[schema(value_type = Option<String>, max_length = 20)]
+    phone: Option<Zeroizing<String>>,
+    form: NominationForm,
+}
+
+/// A check of the nominee's identity document.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = DocumentSeen)]
+struct IdentityCheck {
+    /// The form that the nominee signed. It is used if the nominee has not yet accepted a
+    /// recommendation.
+    form: Option<NominationForm>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        record_nomination: Access::community(Permission::ReviewNominations),
+        record_identity: Access::community(Permission::ReviewNominations),
+        record_photo: Access::community(Permission::ReviewNominations),
+        record_withdrawal: Access::community(Permission::ReviewNominations),
+    });
+}
+
+/// Record a nomination that was submitted on paper.
+///
+/// Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the
+/// nominee the returned secret.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations",
+    tag = "nominations",
+    operation_id = "record",
+    params(PollPath),
+    request_body = NewNomination,
+    responses((
+        status = 201,
+        description = "Number and secret for the nominee",
+        body = CreatedNomination
+    ))
+)]
+fn record_nomination(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewNomination>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+
+        let NewNomination { origin, unit, name, id_number, phone, form } = body.read()?;
+        let entry = PaperNomination {
+            unit: unit.into(),
+            name,
+            id_number,
+            phone,
+            origin: origin.into(),
+            form: form.into(),
+        };
+        let created = nominations::record_nomination(ctx, access, &path.poll, &entry)?;
+        reply::json(201, &CreatedNomination::from(created))
+    })
+}
+
+/// Record that a staff member checked the nominee's identity document.
+///
+/// If the nominee was not verified by an SMS code, two staff members have to record this check.
+/// They can do so before reviews begin. The first check turns an unchecked form into a nomination.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify",
+    tag = "nominations",
+    operation_id = "identify",
+    params(
+        CommunityPath, NominationPath,
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
+    ),
+    request_body = IdentityCheck,
+    responses((
+        status = 200,
+        description = "The nomination",
+        body = super::Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+fn record_identity(
+    call: StaffCall,
+    path: PathParams<NominationPath>,
+    body: Body<IdentityCheck>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+
+        let version = version?;
+        let form = body.read()?.form.map(Into::into);
+        nomination_reply(nominations::record_id_check(
+            ctx,
+            access,
+            &path.poll,
+            &path.nomination,
+            version,
+            form.as_ref(),
+        )?)
+    })
+}
+
+/// Upload the photo for a nomination that was submitted on paper.
+///
+/// The body is the file: JPEG, PNG or WebP, at most 10 MiB.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo",
+    tag = "nominations",
+    params(
+        CommunityPath, NominationPath,
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
+    ),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The photo"
+    ),
+    responses((
+        status = 200,
+        description = "Changed",
+        body = super::Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+async fn record_photo(
+    call: StaffCall,
+    path: PathParams<NominationPath>,
+    payload: Payload,
+) -> Answer {
+    let path_copy = path.clone();
+    let version = call.if_match_version();
+    let version = call
+        .query_value(move |ctx, access| {
+            let version = version?;
+            nominations::check_unchanged(
+                ctx,
+                access,
+                &path_copy.poll,
+                &path_copy.nomination,
+                version,
+            )?;
+            Ok(version)
+        })
+        .await?;
+
+    let upload = call.receive_upload(payload, Kind::Nomination).await?;
+    call.write(NO_BODY, move |ctx, access| {
+        nomination_reply(nominations::replace_photo(
+            ctx,
+            access,
+            &path.poll,
+            &path.nomination,
+            version,
+            &upload,
+        )?)
+    })
+    .await
+}
+
+/// Record a withdrawal that was submitted on paper.
+///
+/// This is not possible if the nominee was verified by an SMS code. If they submitted the form
+/// online without a code, the withdrawal takes effect when a second staff member records it.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
+    tag = "nominations",
+    params(
+        CommunityPath, NominationPath,
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
+    ),
+    responses((
+        status = 200,
+        description = "The nomination",
+        body = super::Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+fn record_withdrawal(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(NO_BODY, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        nomination_reply(nominations::record_paper_withdrawal(
+            ctx,
+            access,
+            &path.poll,
+            &path.nomination,
+            version?,
+        )?)
+    })
+}

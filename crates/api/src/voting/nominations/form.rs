@@ -1,0 +1,184 @@
+//! The nomination form (自荐表、推荐表) as JSON.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::nomination::review::Reason;
+use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
+use yepiao_flows::voting::nominations::FormInput;
+use yepiao_server::views::rolls::Address;
+
+/// Year and month of birth.
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct BirthMonth {
+    #[schema(example = 1960)]
+    year: i16,
+    /// Month, 1 to 12.
+    #[schema(minimum = 1, maximum = 12)]
+    month: i8,
+}
+
+/// Answers to the form's eligibility questions. For every question, `true` counts against the
+/// nominee.
+#[derive(Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct StatementAnswers {
+    /// Whether the nominee works for the property company (是否在物业企业任职).
+    serves_property_company: Option<bool>,
+    /// Whether the nominee owes property fees (是否欠缴物业费).
+    owes_property_fee: Option<bool>,
+    /// Whether the nominee owes payments to the maintenance fund (是否欠缴维修资金).
+    owes_maintenance_fund: Option<bool>,
+    /// Whether the nominee has put up an illegal structure (是否违建).
+    illegal_building: Option<bool>,
+    /// Whether the nominee is on the courts' list of defaulters or has a criminal record
+    /// (是否失信被执行人、是否受过刑事处罚).
+    dishonest_or_convicted: Option<bool>,
+}
+
+/// The nomination form, without name and unit. If `publishable` is set, the following is published
+/// after the review: name, photo, building, age band, political status, occupation, résumé and
+/// plans.
+#[derive(Clone, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NominationForm {
+    /// `male` or `female`.
+    sex: Sex,
+    birth: BirthMonth,
+    /// Political affiliation (政治面貌).
+    #[schema(max_length = 60)]
+    political_status: Option<String>,
+    /// Level of education (文化程度).
+    #[schema(max_length = 60)]
+    education: Option<String>,
+    /// Occupation or expertise (职业或专长).
+    #[schema(max_length = 60)]
+    occupation: Option<String>,
+    /// Résumé (简历).
+    #[serde(default)]
+    #[schema(max_length = 5000)]
+    resume: String,
+    /// What the nominee plans to do if elected (履职设想).
+    #[serde(default)]
+    #[schema(max_length = 5000)]
+    plans: String,
+    #[serde(default)]
+    statements: StatementAnswers,
+    /// Whether the nominee confirmed the pledge (承诺书).
+    #[serde(default)]
+    pledged: bool,
+    /// Whether the nominee gave separate consent to the publication of this data (个人信息保护法,
+    /// article 25).
+    #[serde(default)]
+    publishable: bool,
+    /// The number of characters in the surname, needed only for unusual surnames. It affects
+    /// sorting by stroke count.
+    #[schema(minimum = 1, maximum = 4)]
+    surname: Option<u8>,
+}
+
+impl From<NominationForm> for FormInput {
+    fn from(form: NominationForm) -> Self {
+        let StatementAnswers {
+            serves_property_company,
+            owes_property_fee,
+            owes_maintenance_fund,
+            illegal_building,
+            dishonest_or_convicted,
+        } = form.statements;
+        Self {
+            sex: form.sex,
+            birth: Birth { year: form.birth.year, month: form.birth.month },
+            political_status: form.political_status,
+            education: form.education,
+            occupation: form.occupation,
+            resume: form.resume,
+            plans: form.plans,
+            statements: Statements {
+                serves_property_company,
+                owes_property_fee,
+                owes_maintenance_fund,
+                illegal_building,
+                dishonest_or_convicted,
+            },
+            pledged: form.pledged,
+            publishable: form.publishable,
+            surname_len: form.surname.map(|characters| usize::from(characters.clamp(1, 4))),
+        }
+    }
+}
+
+/// The nomination form as submitted.
+#[derive(Serialize, ToSchema)]
+#[schema(as = FormTold)]
+pub(super) struct SubmittedForm {
+    name: String,
+    sex: Sex,
+    birth: BirthMonth,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    political_status: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    education: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    occupation: Option<String>,
+    /// The unit's address, formatted for display.
+    unit: String,
+    /// The same flat as `unit`, as a structured address.
+    address: Address,
+    resume: String,
+    plans: String,
+    /// SHA-256 of the photo.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    photo: Option<String>,
+    statements: StatementAnswers,
+    pledged: bool,
+    publishable: bool,
+}
+
+impl From<&Form> for SubmittedForm {
+    fn from(form: &Form) -> Self {
+        let statements = form.statements;
+        Self {
+            name: form.name.clone(),
+            sex: form.sex,
+            birth: BirthMonth { year: form.birth.year, month: form.birth.month },
+            political_status: form.political_status.clone(),
+            education: form.education.clone(),
+            occupation: form.occupation.clone(),
+            unit: form.unit.to_string(),
+            address: form.unit.clone().into(),
+            resume: form.resume.clone(),
+            plans: form.plans.clone(),
+            photo: form.photo.map(|photo| photo.to_string()),
+            statements: StatementAnswers {
+                serves_property_company: statements.serves_property_company,
+                owes_property_fee: statements.owes_property_fee,
+                owes_maintenance_fund: statements.owes_maintenance_fund,
+                illegal_building: statements.illegal_building,
+                dishonest_or_convicted: statements.dishonest_or_convicted,
+            },
+            pledged: form.pledged,
+            publishable: form.publishable,
+        }
+    }
+}
+
+/// Returns the reasons for which a nomination was rejected, without duplicates.
+pub(super) fn rejection_reasons(nomination: &Nomination) -> Vec<Reason> {
+    use yepiao_assembly::nomination::review::Verdict;
+
+    let mut unique_reasons = Vec::new();
+    for review in nomination.reviews() {
+        let Verdict::Reject(reasons) = &review.verdict else { continue };
+        for reason in reasons {
+            if !unique_reasons.contains(reason) {
+                unique_reasons.push(*reason);
+            }
+        }
+    }
+    unique_reasons
+}

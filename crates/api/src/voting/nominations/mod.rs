@@ -1,0 +1,109 @@
+//! Routes for nominations (自荐、推荐). Nominees use [`nominee`], and staff use [`entry`] and
+//! [`review`]. The list of candidates is in [`candidates`] and [`public`].
+
+mod candidates;
+mod entry;
+mod form;
+mod nominee;
+mod public;
+mod review;
+mod rulings;
+mod unchecked;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::voting::nominations::{self, StoredNomination};
+use yepiao_server::http::reply;
+use yepiao_server::{Result, Rfc3339, Router, to_rfc3339};
+use yepiao_store::ids::{NominationId, PollId};
+use yepiao_store::voting::nomination::{Nomination as Row, NominationStatus, OriginKind};
+use zeroize::Zeroizing;
+
+pub(crate) fn routes(router: &mut Router) {
+    nominee::routes(router);
+    unchecked::routes(router);
+    entry::routes(router);
+    review::routes(router);
+    rulings::routes(router);
+    candidates::routes(router);
+    public::routes(router);
+}
+
+/// Path parameters of a nomination.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct NominationPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The nomination's id.
+    #[param(value_type = String)]
+    nomination: NominationId,
+}
+
+/// A nomination. It has no personal data unless the list is requested with names.
+#[derive(Serialize, ToSchema)]
+struct Nomination {
+    id: String,
+    /// The reference number that was given to the nominee.
+    number: String,
+    origin: OriginKind,
+    standing: NominationStatus,
+    created_at: Rfc3339,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+    /// The nominee's name. Present only in lists requested with `names=true`, and only until the
+    /// data is erased.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, nullable = false)]
+    name: Option<Zeroizing<String>>,
+    /// Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
+    /// nominee or recommended them. Present only in the list of nominations, and only until the
+    /// data is erased.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    own_review: Option<nominations::OwnReview>,
+}
+
+impl From<Row> for Nomination {
+    fn from(row: Row) -> Self {
+        Self {
+            id: row.id.into(),
+            number: row.number,
+            origin: row.origin,
+            standing: row.standing,
+            created_at: to_rfc3339(row.created_at),
+            version: row.version,
+            name: None,
+            own_review: None,
+        }
+    }
+}
+
+/// Number and secret of a new nomination. They cannot be shown again.
+#[derive(Serialize, ToSchema)]
+#[schema(as = NominationMade)]
+struct CreatedNomination {
+    /// The nomination's id.
+    id: String,
+    /// A reference number of 8 characters, of which the last is a check character. It gives no
+    /// access to the nomination.
+    #[schema(example = "K7P4-92XD")]
+    number: String,
+    /// The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only
+    /// the nominee should have it.
+    #[schema(value_type = String)]
+    secret: Zeroizing<String>,
+}
+
+impl From<nominations::NominationCredentials> for CreatedNomination {
+    fn from(access: nominations::NominationCredentials) -> Self {
+        Self { id: access.id.into(), number: access.number.grouped(), secret: access.secret }
+    }
+}
+
+/// Builds the response to an update, which contains the nomination and its new version.
+fn nomination_reply(stored: StoredNomination) -> Result<Reply> {
+    let version = stored.row.version;
+    Ok(reply::with_version(reply::json(200, &Nomination::from(stored.row))?, version))
+}

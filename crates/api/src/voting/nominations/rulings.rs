@@ -1,0 +1,129 @@
+//! The chair's rulings on nominees who have died or no longer match the roll.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_election::roll::UnitAddress;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::nominations::{self, RemovalCause};
+use yepiao_flows::voting::polls;
+use yepiao_server::views::rolls::Unit;
+use yepiao_server::{
+    Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
+};
+use zeroize::Zeroizing;
+
+use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
+
+/// A request to remove a nominee.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewNomineeRemoval {
+    /// Either `died`, or the nomination's current `doubt`.
+    cause: RemovalCause,
+}
+
+/// A nominee's entry on the latest roll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NomineeMatch {
+    /// A flat that the nominee owns.
+    unit: Unit,
+    /// The name as the roll now spells it.
+    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    name: Zeroizing<String>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        remove_nominee: Access::community(Permission::Conduct),
+        match_nominee: Access::community(Permission::Conduct),
+    });
+}
+
+/// Remove a nominee before the announcement.
+///
+/// Use this if the nominee has died, is no longer on the roll or is nominated twice. Only the chair
+/// may do this. The nomination becomes `rejected`. A published list shows the removal immediately,
+/// and must be published again. To undo a removal, reopen the review.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove",
+    tag = "nominations",
+    params(
+        CommunityPath, NominationPath,
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
+    ),
+    request_body = NewNomineeRemoval,
+    responses((
+        status = 200,
+        description = "The rejected nomination",
+        body = Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+fn remove_nominee(
+    call: StaffCall,
+    path: PathParams<NominationPath>,
+    body: Body<NewNomineeRemoval>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let version = version?;
+
+        let NewNomineeRemoval { cause } = body.read()?;
+        nomination_reply(nominations::remove_nominee(
+            ctx,
+            access,
+            &path.poll,
+            &path.nomination,
+            version,
+            cause,
+        )?)
+    })
+}
+
+/// Match a nominee to their entry on the roll.
+///
+/// Use this if the nomination's `doubt` is `not_on_roll`, but the nominee is still an owner. The
+/// entry must have a similar name in the same flat, or the same name in another flat, and must not
+/// have a different ID number. Only the chair may do this. The reviews stay valid.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match",
+    tag = "nominations",
+    params(
+        CommunityPath, NominationPath,
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
+    ),
+    request_body = NomineeMatch,
+    responses((
+        status = 200,
+        description = "The updated nomination",
+        body = Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+fn match_nominee(
+    call: StaffCall,
+    path: PathParams<NominationPath>,
+    body: Body<NomineeMatch>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let version = version?;
+
+        let NomineeMatch { unit, name } = body.read()?;
+        let address: UnitAddress = unit.into();
+        nomination_reply(nominations::match_nominee(
+            ctx,
+            access,
+            &path.poll,
+            &path.nomination,
+            version,
+            &address,
+            name.as_str(),
+        )?)
+    })
+}

@@ -1,0 +1,324 @@
+//! Staff routes for drafting, editing and freezing notices (公告). [`postings`] records where they
+//! are posted.
+
+mod places;
+mod postings;
+mod public;
+mod views;
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use views::{DateRange, Notice, NoticeListItem};
+use yepiao_assembly::notice::{Kind, PartText, Window};
+use yepiao_crypto::hash::Digest;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::voting::notices::Audience;
+use yepiao_flows::voting::{notices, polls};
+use yepiao_flows::{Context, Permission};
+use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::reply;
+use yepiao_server::outside::gateway::host;
+use yepiao_server::render::print::notice_data;
+use yepiao_server::views::NoticePart;
+use yepiao_server::{
+    Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath,
+    QueryParams, Result, Router, StaffCall, add_routes,
+};
+use yepiao_store::ids::{NoticeId, PollId};
+
+/// Path parameters of a notice.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct NoticePath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The notice's id.
+    #[param(value_type = String)]
+    notice: NoticeId,
+}
+
+/// A notice to be drafted.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewNotice {
+    /// `group_formed`, `roll`, `draft_rules`, `candidate_method`, `call_for_candidates`,
+    /// `candidates`, `meeting`, `voting_opens`, `reminder`, `extension`, `counting`, `result`,
+    /// `first_committee_meeting`, `filing` or `correction`.
+    kind: Kind,
+    /// The digest of the frozen notice to correct, if `kind` is `correction`. If a ruling has yet
+    /// to be announced, it defaults to the result notice, and the draft states the ruling.
+    /// Otherwise, leave it out to announce the password resets that no colleague has confirmed.
+    #[schema(value_type = Option<String>)]
+    corrects: Option<Digest>,
+    /// Whether posting the notice counts as delivering ballots to the flats that it lists.
+    #[serde(default)]
+    delivery: bool,
+}
+
+/// The editable parts of a draft.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NoticeDraft {
+    /// First and last day of the period that the notice is about.
+    #[schema(value_type = Option<DateRange>)]
+    window: Option<Window>,
+    /// The texts, in the order in which they are printed.
+    #[schema(value_type = Vec<NoticePart>, max_items = 12)]
+    parts: Vec<PartText>,
+    /// The places where the notice has to be posted, for example `3栋2单元公告栏`.
+    #[schema(max_items = 500)]
+    places: Vec<String>,
+}
+
+/// Query parameters for printing a notice.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct SheetQuery {
+    /// `false` prints the notice without its attachments.
+    annexes: Option<bool>,
+}
+
+impl SheetQuery {
+    /// Returns the audience (staff or public) for which the attachments are printed, or `None` if
+    /// no attachments are wanted.
+    fn annex_audience(&self, reader: Audience) -> Option<Audience> {
+        (self.annexes != Some(false)).then_some(reader)
+    }
+}
+
+/// Query parameters for printing the copies of all boards.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct CopiesQuery {
+    /// `true` prints a copy for each of the notice's places, and ignores `annexes`. The main board
+    /// gets all attachments. Every other place gets a summary and its own building's flats.
+    #[serde(default)]
+    boards: bool,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_notices: Access::community(Permission::See).read_only(),
+        create_notice: Access::community(Permission::Prepare),
+        show_notice: Access::community(Permission::See).read_only(),
+        update_notice: Access::community(Permission::Prepare),
+        discard_notice: Access::community(Permission::Prepare),
+        freeze_notice: Access::community(Permission::Conduct),
+        print_sheet: Access::community(Permission::SeeRoll),
+    });
+    places::routes(router);
+    postings::routes(router);
+    public::routes(router);
+}
+
+/// Builds a response that contains the notice and its version.
+fn notice_reply(
+    ctx: &mut Context<'_>,
+    poll: &polls::Poll,
+    status: u16,
+    notice: notices::Notice,
+) -> Result<Reply> {
+    let version = notice.row.version;
+    Ok(reply::with_version(reply::json(status, &Notice::new(ctx, poll, notice)?)?, version))
+}
+
+/// List a poll's notices.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices",
+    tag = "notices",
+    operation_id = "list",
+    params(PollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<NoticeListItem>)
+    ))
+)]
+fn list_notices(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let items = notices::page(ctx, &poll, &after, limit)?;
+        reply::json(
+            200,
+            &Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from),
+        )
+    })
+}
+
+/// Draft a notice from the poll's data.
+///
+/// Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices",
+    tag = "notices",
+    operation_id = "begin",
+    params(PollPath),
+    request_body = NewNotice,
+    responses((
+        status = 201,
+        description = "A draft",
+        body = Notice,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn create_notice(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewNotice>,
+) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let NewNotice { kind, corrects, delivery } = body.read()?;
+        let request = notices::DraftRequest { kind, corrects, is_delivery: delivery };
+        let notice = notices::create(ctx, access, &poll, request, host(service.public_url()))?;
+
+        let location = format!(
+            "/api/v1/communities/{}/polls/{}/notices/{}",
+            path.community, path.poll, notice.row.id
+        );
+        Ok(reply::with_header(notice_reply(ctx, &poll, 201, notice)?, "Location", location))
+    })
+}
+
+/// Get a notice.
+///
+/// For a draft, the response lists what is still missing. For a frozen notice, it lists where the
+/// notice was posted.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices",
+    operation_id = "show",
+    params(CommunityPath, NoticePath),
+    responses((status = 200, description = "The notice", body = Notice, headers(("ETag" = String))))
+)]
+fn show_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+        notice_reply(ctx, &poll, 200, notice)
+    })
+}
+
+/// Get a notice as A4 pages to print, with its attachments.
+///
+/// A draft is marked as a draft. Unlike the public page, this includes the published roll even
+/// after its publication period has ended. Canvassers have no access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet",
+    tag = "notices",
+    operation_id = "sheet",
+    params(CommunityPath, NoticePath, SheetQuery, CopiesQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+fn print_sheet(
+    call: StaffCall,
+    path: PathParams<NoticePath>,
+    query: QueryParams<SheetQuery>,
+    copies: QueryParams<CopiesQuery>,
+) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+
+        let document = if copies.boards {
+            notice_data::render_notice_for_boards(ctx, &service, &poll, &notice)?
+        } else {
+            let reader = query.annex_audience(Audience::Staff);
+            notice_data::render_notice(ctx, &service, &poll, &notice, reader)?
+        };
+        Ok(reply::page_with_photos(document.to_html()))
+    })
+}
+
+/// Change a draft's texts, dates or places.
+///
+/// Only the preparatory group may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices",
+    operation_id = "change",
+    params(CommunityPath, NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = NoticeDraft,
+    responses((status = 200, description = "Changed", body = Notice, headers(("ETag" = String))))
+)]
+fn update_notice(
+    call: StaffCall,
+    path: PathParams<NoticePath>,
+    body: Body<NoticeDraft, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+
+        let version = version?;
+        let NoticeDraft { window, parts, places } = body.read()?;
+        let notice = notices::update(
+            ctx,
+            access,
+            notice,
+            version,
+            notices::DraftUpdate { window, parts, places },
+        )?;
+        notice_reply(ctx, &poll, 200, notice)
+    })
+}
+
+/// Discard a draft.
+///
+/// Only the preparatory group may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
+    tag = "notices",
+    operation_id = "discard",
+    params(CommunityPath, NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    responses((status = 204, description = "Deleted"))
+)]
+fn discard_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+        notices::discard(ctx, access, &notice, version?)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Freeze a draft.
+///
+/// The notice becomes public and never changes again. Mistakes are corrected by another notice.
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze",
+    tag = "notices",
+    operation_id = "freeze",
+    params(CommunityPath, NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    responses((status = 200, description = "Frozen", body = Notice, headers(("ETag" = String))))
+)]
+fn freeze_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notices::freeze(ctx, access, &poll, notice, version?)?;
+        notice_reply(ctx, &poll, 200, notice)
+    })
+}

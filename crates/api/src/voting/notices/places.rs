@@ -1,0 +1,93 @@
+//! Routes that change where a frozen notice has to be posted.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::{notices, polls};
+use yepiao_server::{
+    Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
+};
+
+use crate::voting::notices::views::Notice;
+use crate::voting::notices::{NoticePath, notice_reply};
+
+/// A place where a frozen notice need not be posted after all.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PlaceToDrop {
+    /// One of the notice's `places`.
+    #[schema(max_length = 60)]
+    place: String,
+    /// Why the notice is not posted there. This is public.
+    #[schema(max_length = 100)]
+    reason: String,
+}
+
+/// A place that was dropped by mistake.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PlaceToRestore {
+    /// One of the notice's `dropped_places`.
+    #[schema(max_length = 60)]
+    place: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        drop_place: Access::community(Permission::Conduct),
+        restore_place: Access::community(Permission::Conduct),
+    });
+}
+
+/// Drop a place from a frozen notice.
+///
+/// The notice's period then counts from when it was posted at the remaining places. Its text and
+/// digest do not change. The last place cannot be dropped, nor can one that has a posting record.
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/drop-place",
+    tag = "notices",
+    params(CommunityPath, NoticePath),
+    request_body = PlaceToDrop,
+    responses((status = 200, description = "Dropped", body = Notice, headers(("ETag" = String))))
+)]
+fn drop_place(
+    call: StaffCall,
+    path: PathParams<NoticePath>,
+    body: Body<PlaceToDrop>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+
+        let PlaceToDrop { place, reason } = body.read()?;
+        let notice = notices::drop_place(ctx, access, notice, &place, &reason)?;
+        notice_reply(ctx, &poll, 200, notice)
+    })
+}
+
+/// Restore a place that was dropped from a frozen notice.
+///
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/restore-place",
+    tag = "notices",
+    params(CommunityPath, NoticePath),
+    request_body = PlaceToRestore,
+    responses((status = 200, description = "Restored", body = Notice, headers(("ETag" = String))))
+)]
+fn restore_place(
+    call: StaffCall,
+    path: PathParams<NoticePath>,
+    body: Body<PlaceToRestore>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+
+        let notice = notices::restore_place(ctx, access, notice, &body.read()?.place)?;
+        notice_reply(ctx, &poll, 200, notice)
+    })
+}

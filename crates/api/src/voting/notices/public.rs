@@ -1,0 +1,151 @@
+//! Public routes that return a frozen notice as data, as its original bytes or as a
+//! printable page. A notice is identified by the digest printed on it, so people can compare the
+//! printed copy with the original.
+
+use actix_web::HttpResponse;
+use actix_web::http::header;
+use serde::Deserialize;
+use yepiao_flows::voting::notices::{self, Audience, Notice};
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::render::print::notice_data;
+use yepiao_server::{
+    Answer, Call, HandlerError, Page, PageQuery, PathParams, PendingAnswer, Public, PublicPollPath,
+    QueryParams, Router, add_routes,
+};
+
+use crate::voting::notices::SheetQuery;
+use crate::voting::notices::views::{NoticeListItem, PublicNotice};
+
+/// Path parameter of a frozen notice.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct PublicNoticePath {
+    /// The notice's SHA-256 in hexadecimal, as printed on it.
+    digest: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_notices: Public,
+        show_notice: Public,
+        download_notice: Public,
+        print_notice: Public,
+    });
+}
+
+/// List a poll's frozen notices.
+///
+/// A notice is listed as soon as it is frozen, even if the poll itself is not public yet.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/notices",
+    tag = "public",
+    operation_id = "notices",
+    params(PublicPollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<NoticeListItem>)
+    ))
+)]
+fn list_notices(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+        let items = notices::public_page(ctx, &path.poll, &after, limit)?;
+        reply::json(
+            200,
+            &Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from),
+        )
+    })
+}
+
+/// Get a frozen notice and where it was posted.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/notices/{digest}",
+    tag = "public",
+    operation_id = "notice",
+    params(PublicNoticePath),
+    responses((status = 200, description = "The notice", body = PublicNotice))
+)]
+fn show_notice(call: Call, path: PathParams<PublicNoticePath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let notice = notices::load_public(ctx, &path.digest)?;
+        reply::json(200, &PublicNotice::new(ctx, notice)?)
+    })
+}
+
+async fn load_public_notice(
+    call: &Call,
+    digest: String,
+) -> Result<Notice, yepiao_server::http::problem::Problem> {
+    call.query_anonymous_value(move |ctx| {
+        Ok::<_, HandlerError>(notices::load_public(ctx, &digest)?)
+    })
+    .await
+}
+
+/// Download the exact bytes of the notice.
+///
+/// Its digest is computed from these bytes.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/notices/{digest}/frozen",
+    tag = "public",
+    operation_id = "notice_frozen",
+    params(PublicNoticePath),
+    responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object))
+)]
+async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
+    let notice = load_public_notice(&call, path.digest.clone()).await?;
+    Ok(HttpResponse::Ok().content_type("application/json").body(notice.row.text))
+}
+
+/// Get the notice as A4 pages to print.
+///
+/// The notice's attachments are appended while they are public. An attachment can be the roll by
+/// building, the full texts, the candidates, a sample ballot or the result.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/notices/{digest}/print",
+    tag = "public",
+    operation_id = "notice_print",
+    params(PublicNoticePath, SheetQuery),
+    responses((
+        status = 200,
+        description = "An HTML page with a print button",
+        body = String,
+        content_type = "text/html"
+    ))
+)]
+async fn print_notice(
+    call: Call,
+    path: PathParams<PublicNoticePath>,
+    query: QueryParams<SheetQuery>,
+) -> Answer {
+    let service = call.shared_service();
+    let document = call.query_anonymous_value(move |ctx| {
+        let notice = notices::load_public(ctx, &path.digest)?;
+        let poll = polls::load_as_system(ctx, &notice.row.poll_id)?;
+        Ok(notice_data::render_notice(
+            ctx,
+            &service,
+            &poll,
+            &notice,
+            query.annex_audience(Audience::Public),
+        )?)
+    });
+
+    let (html, policy) = document.await?.to_html_with_policy();
+    Ok(HttpResponse::Ok()
+        .content_type("text/html; charset=utf-8")
+        .insert_header((header::CONTENT_SECURITY_POLICY, policy))
+        // The notice is for the residents, not for search engines.
+        .insert_header(("X-Robots-Tag", "noindex"))
+        .body(html))
+}

@@ -1,0 +1,220 @@
+//! Routes that track the delivery of slips (送达).
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::doors::visits;
+use yepiao_flows::voting::opening::deliveries::{
+    self, CorrectionReason, DeliveryMethod, DeliveryReport,
+};
+use yepiao_flows::voting::opening::to_address;
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_server::views::rolls::Address;
+use yepiao_server::{
+    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
+    add_routes,
+};
+use yepiao_store::ids::{AccountId, DeliveryId, PollId};
+
+/// A delivery to be recorded.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewDelivery {
+    #[schema(max_length = 64, example = "K7P4-92XD")]
+    serial: String,
+    how: DeliveryMethod,
+    /// The time of the delivery. Defaults to now.
+    #[schema(format = DateTime, max_length = 40)]
+    at: Option<String>,
+    /// The account that delivered the slip. Defaults to the caller.
+    #[schema(value_type = Option<String>, max_length = 64)]
+    by: Option<AccountId>,
+}
+
+/// A recorded delivery, with the voter to whom the slip belongs.
+#[derive(Serialize, ToSchema)]
+#[schema(as = DeliveryRecorded)]
+struct CreatedDelivery {
+    /// The id of the delivery record.
+    id: String,
+    /// The voter's number on the roll.
+    number: i64,
+    room: String,
+    /// The same flat as `room`, as a structured address.
+    address: Address,
+    /// Masked name.
+    name: String,
+    /// The account that delivered the slip.
+    handed_by: String,
+    handed_at: Rfc3339,
+}
+
+/// Path parameters of a delivery record.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct DeliveryPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The id of the delivery record.
+    #[param(value_type = String)]
+    delivery: DeliveryId,
+}
+
+/// A correction of a delivery record.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct DeliveryMistake {
+    because: CorrectionReason,
+}
+
+/// The number of voters in a stairwell (单元) by delivery status, according to each slip's latest
+/// valid delivery record.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SlipsOfStair)]
+struct StairSlipCounts {
+    building: String,
+    stair: String,
+    in_person: u64,
+    household: u64,
+    letterbox: u64,
+    post: u64,
+    /// Slips sent by SMS, which need no delivery by hand.
+    sent: u64,
+    /// Slips that could not be sent by SMS. The chair has to send or print a new slip.
+    not_sent: u64,
+    /// Slips that are valid but not delivered yet.
+    waiting: u64,
+    /// Voters whose slip was voided and not replaced.
+    without: u64,
+}
+
+/// Slip counts for all stairwells that the caller may see.
+#[derive(Serialize, ToSchema)]
+struct DeliveriesByStair {
+    stairs: Vec<StairSlipCounts>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        record_delivery: Access::poll(Permission::DeliverSlips),
+        withdraw_delivery: Access::poll(Permission::DeliverSlips),
+        count_deliveries: Access::poll(Permission::SeeTurnout).read_only(),
+    });
+}
+
+/// Record the delivery of a slip (送达).
+///
+/// The people who delivered the slip or recorded the delivery are no longer allowed to confirm this
+/// voter's identity. Tellers and the preparatory group may record deliveries, and so may canvassers
+/// for their own buildings.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
+    tag = "slips",
+    operation_id = "deliver",
+    params(PollPath),
+    request_body = NewDelivery,
+    responses((status = 201, description = "Recorded", body = CreatedDelivery))
+)]
+fn record_delivery(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewDelivery>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let NewDelivery { serial, how: method, at, by: delivered_by } = body.read()?;
+        let at = at.map(|at| parse_time_field("at", &at)).transpose()?;
+        let (row, home) = deliveries::record_delivery(
+            ctx,
+            access,
+            &poll,
+            DeliveryReport { serial, method, at, delivered_by },
+        )?;
+
+        let created = CreatedDelivery {
+            id: row.id.into(),
+            number: row.number,
+            room: to_address(&home).to_string(),
+            address: to_address(&home).into(),
+            name: home.masked_name,
+            handed_by: row.handed_by.into(),
+            handed_at: to_rfc3339(row.handed_at),
+        };
+        reply::json(201, &created)
+    })
+}
+
+/// Mark a delivery record as wrong.
+///
+/// The slip then counts as not delivered. The record is kept, and the people named in it still must
+/// not confirm the voter's identity. Only the person who delivered the slip, the person who
+/// recorded the delivery, and the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back",
+    tag = "slips",
+    operation_id = "take_back",
+    params(CommunityPath, DeliveryPath),
+    request_body = DeliveryMistake,
+    responses((status = 204, description = "Marked as wrong"))
+)]
+fn withdraw_delivery(
+    call: StaffCall,
+    path: PathParams<DeliveryPath>,
+    body: Body<DeliveryMistake>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        visits::withdraw_delivery(ctx, access, &poll, &path.delivery, body.read()?.because)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Count delivered and undelivered slips by building and stairwell.
+///
+/// Canvassers get only their assigned buildings.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
+    tag = "slips",
+    operation_id = "by_stair",
+    params(PollPath),
+    responses((status = 200, description = "The counts by stairwell", body = DeliveriesByStair))
+)]
+fn count_deliveries(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let stairs = deliveries::count_slips_by_stairwell(ctx, access, &poll)?.into_iter().map(
+            |((building, stair), counts)| {
+                let deliveries::StairCounts {
+                    in_person,
+                    household,
+                    letterbox,
+                    post,
+                    sent,
+                    send_failed: not_sent,
+                    waiting,
+                    voided,
+                } = counts;
+                StairSlipCounts {
+                    building,
+                    stair,
+                    in_person,
+                    household,
+                    letterbox,
+                    post,
+                    sent,
+                    not_sent,
+                    waiting,
+                    without: voided,
+                }
+            },
+        );
+        reply::json(200, &DeliveriesByStair { stairs: stairs.collect() })
+    })
+}

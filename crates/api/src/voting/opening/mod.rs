@@ -1,0 +1,280 @@
+//! Preparation for voting: trustees, voters, credentials, slips and deliveries. Creating
+//! `opening.json` locks this setup.
+
+mod deliveries;
+mod slips;
+mod staff_questions;
+mod team;
+mod trustee;
+mod trustees;
+mod voters;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_crypto::hash::Digest;
+use yepiao_flows::voting::opening::schedule;
+use yepiao_flows::voting::{opening, polls, timeline};
+use yepiao_flows::{Context, Error, Permission};
+use yepiao_server::background::counting::readers;
+use yepiao_server::http::body::deserialize_nullable;
+use yepiao_server::http::reply;
+use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_server::{
+    Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, Result, Rfc3339,
+    Router, StaffCall, add_routes,
+};
+use yepiao_store::ids::PollId;
+use yepiao_store::voting::opening::Opening as Row;
+use yepiao_store::voting::timer::TimerAction;
+
+/// The chair's settings for opening the voting.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewOpening {
+    /// The latest time to which the voting may be extended. The default is the latest that the
+    /// rules allow. Send `null` to rule out an extension.
+    #[serde(default, deserialize_with = "deserialize_nullable")]
+    #[schema(value_type = Option<String>, format = DateTime, max_length = 40)]
+    extend_until: Option<Option<String>>,
+    /// Independent parties that are expected to cosign the public log. The service does not collect
+    /// cosignatures, so verifying the record produces a note for each party listed here.
+    #[serde(default)]
+    #[schema(max_items = 8)]
+    cosigners: Vec<NewCosigner>,
+    /// Makes the service the only trustee, so that nobody needs a key file. This is allowed only in
+    /// a paper-only poll. It replaces any appointed trustees, unless they have begun their keys.
+    /// The default is true for a paper-only poll that has no trustees.
+    service_key: Option<bool>,
+}
+
+/// A cosigner who monitors the log and signs in the C2SP cosignature/v1 format.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewCosigner {
+    /// The cosigner's name: a URL without its scheme.
+    #[schema(min_length = 1, max_length = 200, example = "jiedao.example.cn/w1")]
+    name: String,
+    /// Ed25519 public key in base64.
+    #[schema(max_length = 100)]
+    key: String,
+}
+
+/// The data that is locked before voting starts (`opening.json`). Its files are public.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OpeningShown)]
+struct OpeningView {
+    /// SHA-256 of `opening.json`, hexadecimal.
+    digest: String,
+    /// The election's fingerprint φ.
+    phi: String,
+    prepared_at: Rfc3339,
+    /// The scheduled times at which the poll automatically opens, closes and becomes final.
+    due: Vec<ScheduledStep>,
+    /// Whether the service is the poll's trustee.
+    #[schema(required = false)]
+    service_key: bool,
+}
+
+/// A poll step that the service runs automatically at a scheduled time.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Due)]
+struct ScheduledStep {
+    action: TimerAction,
+    at: Rfc3339,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    done_at: Option<Rfc3339>,
+    /// The error code, if the step failed at its scheduled time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    refused: Option<String>,
+}
+
+/// A request to extend voting, with the new end time.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewEnd {
+    #[schema(format = DateTime, max_length = 40)]
+    until: String,
+}
+
+/// The time at which voting ends.
+#[derive(Serialize, ToSchema)]
+#[schema(as = EndShown)]
+struct VotingEnd {
+    ends: Rfc3339,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        prepare_opening: Access::community(Permission::Conduct),
+        show_opening: Access::community(Permission::See).read_only(),
+        extend_voting: Access::community(Permission::Conduct),
+        download_file: Public,
+    });
+    team::routes(router);
+    staff_questions::routes(router);
+    trustees::routes(router);
+    trustee::routes(router);
+    voters::routes(router);
+    slips::routes(router);
+    deliveries::routes(router);
+}
+
+fn opening_reply(
+    ctx: &mut Context<'_>,
+    status: u16,
+    row: &Row,
+) -> Result<yepiao_flows::accounts::idempotency::Reply> {
+    let to_step = |timer: schedule::Timer| ScheduledStep {
+        action: timer.action,
+        at: to_rfc3339(timer.due_at),
+        done_at: timer.done_at.map(to_rfc3339),
+        refused: timer.refused,
+    };
+    let view = OpeningView {
+        digest: Digest::of(row.opening.as_bytes()).to_string(),
+        phi: row.phi.clone(),
+        prepared_at: to_rfc3339(row.prepared_at),
+        due: schedule::list_timers(ctx, &row.poll_id)?.into_iter().map(to_step).collect(),
+        service_key: opening::service_key::is_held(ctx, &row.poll_id)?,
+    };
+    reply::json(status, &view)
+}
+
+/// Prepare the opening.
+///
+/// This locks all decisions made before the voting. Only the chair may do this, and only once. The
+/// poll then opens automatically at the announced time, if the posting records show that the
+/// meeting notice was posted for long enough.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/opening",
+    tag = "opening",
+    operation_id = "prepare",
+    params(PollPath),
+    request_body = NewOpening,
+    responses((status = 201, description = "Prepared", body = OpeningView))
+)]
+fn prepare_opening(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewOpening>,
+) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let NewOpening { extend_until, cosigners, service_key } = body.read()?;
+        let extend_until = match extend_until {
+            Some(until) => {
+                until.map(|until| parse_time_field("extend_until", &until)).transpose()?
+            }
+            // The opening is signed, so the option to extend cannot be added when it is needed.
+            None => timeline::list_extension_ends(&poll).pop(),
+        };
+        let options = opening::OpeningOptions {
+            host: service.host(),
+            uses_service_key: service_key,
+            extend_until,
+            cosigners: cosigners
+                .into_iter()
+                .map(|cosigner| (cosigner.name, cosigner.key))
+                .collect(),
+        };
+
+        let row = opening::prepare(ctx, access, &poll, &options)?;
+        opening_reply(ctx, 201, &row)
+    })
+}
+
+/// Get the opening and the times at which the poll opens and closes.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/opening",
+    tag = "opening",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The opening", body = OpeningView))
+)]
+fn show_opening(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let row = opening::find_opening_row(ctx, &path.poll)?.ok_or(Error::NotFound)?;
+        opening_reply(ctx, 200, &row)
+    })
+}
+
+/// Extend voting (延期).
+///
+/// The chair may do this once, before voting ends, up to the limit set in the opening. It is
+/// recorded in the public log.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/extend",
+    tag = "opening",
+    operation_id = "extend",
+    params(PollPath, ("If-Match" = String, Header, description = "The poll's latest ETag")),
+    request_body = NewEnd,
+    responses((status = 200, description = "Extended", body = VotingEnd))
+)]
+fn extend_voting(call: StaffCall, path: PathParams<PollPath>, body: Body<NewEnd>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let mut poll = polls::lock_at_version(ctx, access, &path.poll, version?)?;
+
+        let until = parse_time_field("until", &body.read()?.until)?;
+        schedule::extend_voting(ctx, access, &mut poll, until)?;
+        reply::json(200, &VotingEnd { ends: to_rfc3339(until) })
+    })
+}
+
+/// Path parameters of one of the opening's files.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct OpeningFilePath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// `opening.json`, `election.json`, `trustees.json`, `people.json` or `area.json`.
+    file: String,
+}
+
+/// Download one of the files that were locked before the voting in a public poll.
+///
+/// The exact bytes are returned, and they never change. `people.json` and `area.json` list every
+/// voter, and are public only while the election record is public. With secret ballots, `area.json`
+/// answers `403`, because it shows which flat has which credential. It is part of the full record.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/opening/{file}",
+    tag = "public",
+    operation_id = "file",
+    params(OpeningFilePath),
+    responses((
+        status = 200,
+        description = "An object for `opening.json` and `election.json`, otherwise an array",
+        body = serde_json::Value,
+        headers(("ETag" = String))
+    ))
+)]
+async fn download_file(call: Call, path: PathParams<OpeningFilePath>) -> Answer {
+    if path.file == "area.json" {
+        readers::check_areas_are_public(&call, &path.poll).await?;
+    }
+    let is_public = match ["people.json", "area.json"].into_iter().find(|list| *list == path.file) {
+        Some(list) => readers::authorize_download(&call, &path.poll, list).await?,
+        None => true,
+    };
+
+    // The voting page needs these two files. The others can be large.
+    let is_for_voting = ["election.json", "opening.json"].contains(&path.file.as_str());
+    let read = move |ctx: &mut Context<'_>| {
+        polls::load_public(ctx, &path.poll)?;
+        let response =
+            reply::raw(opening::file(ctx, &path.poll, &path.file)?.ok_or(Error::NotFound)?);
+        Ok(if is_public { reply::with_one_minute_cache(response) } else { response })
+    };
+    if is_for_voting { call.look_up(read).await } else { call.query_anonymous(read).await }
+}

@@ -1,0 +1,394 @@
+//! Slips (投票通知单): print, send, replace and void them.
+
+use actix_web::HttpResponse;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::list::table::label_unit;
+use yepiao_assembly::notice::draft::beginning;
+use yepiao_flows::accounts::access::CommunityAccess;
+use yepiao_flows::accounts::communities;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::base::fields;
+use yepiao_flows::voting::opening::slips::{self, VoidReason};
+use yepiao_flows::voting::opening::voters::VoterFilter;
+use yepiao_flows::voting::opening::{remote, slip_origins};
+use yepiao_flows::voting::polls::LockedPoll;
+use yepiao_flows::voting::{polls, shares};
+use yepiao_flows::{Context, Error, Permission, Refusal, ResultExt as _};
+use yepiao_server::http::reply;
+use yepiao_server::render::print::frame::Frame;
+use yepiao_server::render::print::shares::describe_own_shares;
+use yepiao_server::render::print::slips::{Header, SlipData, SlipDocument, SlipSize};
+use yepiao_server::render::qr;
+use yepiao_server::views::Message;
+use yepiao_server::views::voters::VoterQuery;
+use yepiao_server::{
+    Access, Answer, Body, CommunityPath, HandlerError, NO_BODY, PathParams, PendingAnswer,
+    PollPath, Result, Router, StaffCall, add_routes,
+};
+use yepiao_store::ids::PollId;
+use zeroize::Zeroizing;
+
+/// Selects the slips to print, and sets the contact details printed on them for owners who do not
+/// vote by phone. By default, the slips show the poll's own contact details and ballot boxes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = SheetAsked)]
+struct SheetRequest {
+    #[schema(max_length = 40)]
+    building: Option<String>,
+    #[schema(max_length = 40)]
+    stair: Option<String>,
+    /// Print only the slip of the voter with this number on the roll.
+    number: Option<i64>,
+    /// Print only the slips of the voters with these numbers, for example to replace a torn page.
+    #[serde(default)]
+    numbers: Vec<i64>,
+    /// The locations of the ballot boxes.
+    #[serde(default)]
+    #[schema(max_items = 4, example = json!(["社区服务站"]))]
+    boxes: Vec<String>,
+    /// Name and phone number of the contact.
+    #[schema(max_length = 40, example = "王书记 0431-88880000")]
+    contact: Option<String>,
+    /// The hours during which the contact person can be reached.
+    #[schema(max_length = 40, example = "每天9点到17点")]
+    hours: Option<String>,
+    #[serde(default)]
+    #[schema(inline)]
+    size: SlipSize,
+}
+
+/// Slips for printing.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SlipsShown)]
+struct SlipList {
+    slips: Vec<SlipView>,
+}
+
+/// A slip.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SlipShown)]
+struct SlipView {
+    /// The voter's number on the roll.
+    number: i64,
+    building: String,
+    stair: String,
+    room: String,
+    /// Masked name.
+    name: String,
+    /// Area in 0.01 m².
+    area: i64,
+    /// The serial: `ABCD-EFGH`.
+    serial: String,
+    /// The link for the QR code. Missing if an external authority generates the credentials and
+    /// prints the slips.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    link: Option<String>,
+}
+
+/// Path parameters of a voter.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct VoterPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The voter's number on the roll.
+    number: i64,
+}
+
+/// The reason for replacing or voiding a slip.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewSlip {
+    because: VoidReason,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        print_slips: Access::community(Permission::Conduct),
+        print_sheet: Access::community(Permission::Conduct),
+        reissue_slip: Access::community(Permission::Conduct),
+        send_slip: Access::community(Permission::Conduct),
+        void_slip: Access::community(Permission::Conduct),
+        download_qr_code: Access::community(Permission::Conduct),
+    });
+}
+
+/// Get slips for printing.
+///
+/// If the service generates the credentials, the request is logged as an access to credentials.
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/print",
+    tag = "slips",
+    operation_id = "print",
+    params(PollPath),
+    request_body = VoterQuery,
+    responses((status = 200, description = "A page, in the order of the roll", body = SlipList))
+)]
+fn print_slips(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<VoterQuery>,
+) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let filter = body.read()?.into();
+        let origin = service.web_origin();
+        let printed_slips = slips::load_for_printing(ctx, access, &poll, &filter, origin)?;
+
+        let to_view = |slip: slips::PrintedSlip| SlipView {
+            number: slip.number,
+            room: slip.unit.to_string(),
+            building: slip.unit.building,
+            stair: slip.unit.stair,
+            name: slip.name,
+            area: slip.area,
+            serial: slip.serial,
+            link: slip.fragment.map(|fragment| format!("{origin}/v/{}#{}", poll.row.id, *fragment)),
+        };
+        reply::json(200, &SlipList { slips: printed_slips.into_iter().map(to_view).collect() })
+    })
+}
+
+/// Get a printable page of slips.
+///
+/// Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one
+/// slip in a large font, with pictures. Only the chair may do this. If an authority generates the
+/// credentials, it prints the slips instead.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/slips/sheet",
+    tag = "slips",
+    operation_id = "sheet",
+    params(PollPath),
+    request_body = SheetRequest,
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+async fn print_sheet(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<SheetRequest>,
+) -> Answer {
+    let service = call.shared_service();
+    let body_copy = body.clone();
+    let pending = call.write_reply(body_copy.raw_bytes(), move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let SheetRequest { building, stair, number, numbers, boxes, contact, hours, size } =
+            body.read()?;
+        let check_line = |field, text: Option<String>| {
+            text.map(|text| fields::line(field, &text, polls::MAX_LINE_LEN)).transpose()
+        };
+        let mut boxes = polls::validate_box_places(&boxes)?;
+        let mut contact = check_line("contact", contact)?;
+        let mut hours = check_line("hours", hours)?;
+        if let Some(poll_contact) = &poll.contact {
+            // Show the office hours of the poll's contact only if no other contact was given.
+            hours = hours.or_else(|| poll_contact.hours.clone().filter(|_| contact.is_none()));
+            contact = contact.or_else(|| Some(poll_contact.format_line()));
+            boxes = if boxes.is_empty() { poll_contact.boxes.clone() } else { boxes };
+        }
+
+        let printed_slips = slips::load_for_printing(
+            ctx,
+            access,
+            &poll,
+            &VoterFilter { building, stair, number, numbers: numbers.into_iter().collect() },
+            service.web_origin(),
+        )?;
+        let community = communities::get(ctx, access)?;
+        let share_table = shares::find_table(ctx, &poll)?;
+
+        let mut slips = Vec::with_capacity(printed_slips.len());
+        for slip in printed_slips {
+            let fragment = slip.fragment.ok_or(Refusal::MadeByAuthority)?;
+            let link =
+                Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, *fragment));
+            let share = share_table
+                .as_ref()
+                .and_then(|table| describe_own_shares(&table.list_by_voter(slip.number)));
+            slips.push(SlipData {
+                room: label_unit(&slip.unit),
+                name: slip.name,
+                serial: slip.serial,
+                link,
+                share,
+            });
+        }
+
+        let calendar = &poll.rules.rules().calendar.value;
+        // The start date is printed without the year, like the end date. If the start is delayed,
+        // print the expected date instead, when there is one.
+        let from = poll
+            .begins_at()
+            .filter(|_| !poll.is_start_delayed(ctx.now))
+            .and_then(|at| beginning(calendar, at.as_millis()));
+        let from = from.and_then(|from| Some(from.split_once('年')?.1.replace(' ', "")));
+        let from = from.or_else(|| {
+            poll.find_expected_start(ctx.now)
+                .map(|day| format!("预计{}月{}日", day.month(), day.day()))
+        });
+        let until = polls::format_voting_end(&poll).unwrap_or_default();
+
+        let title = poll.title_with_scope();
+        let community = community.name;
+        let host = service.host();
+        let letterhead = Frame::for_poll(ctx, &service, &poll)?.letterhead;
+        let is_paper_only = !poll.rules.rules().takes_electronic_votes();
+        let header = Header {
+            title,
+            community,
+            host,
+            letterhead,
+            size,
+            is_paper_only,
+            lacks_sms: !ctx.sms.is_available(),
+            from,
+            until,
+            boxes,
+            contact,
+            hours,
+        };
+
+        // This fails only if the link is too long for a QR code, which cannot happen with a valid
+        // host name.
+        let sheet = SlipDocument::new(header, slips).ok_or(Refusal::NoWebOrigin)?;
+        Ok(reply::with_page_headers(reply::json(200, &sheet)?))
+    });
+    let response = pending.await?;
+
+    let parsed = call
+        .run_computation(move || {
+            serde_json::from_str::<SlipDocument>(&response.body).map(|sheet| (response, sheet))
+        })
+        .await?;
+    let (response, sheet) =
+        parsed.or_corrupt("answers.answer").map_err(|fault| call.problem(fault.into()))?;
+    Ok(reply::to_streamed_response(response, sheet.into_chunks()))
+}
+
+/// Replace a voter's slip.
+///
+/// The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new
+/// slip has to be printed afterwards. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip",
+    tag = "slips",
+    operation_id = "reissue",
+    params(CommunityPath, VoterPath),
+    request_body = NewSlip,
+    responses((status = 204, description = "Issued"))
+)]
+fn reissue_slip(
+    call: StaffCall,
+    path: PathParams<VoterPath>,
+    body: Body<NewSlip>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        change_slip(ctx, access, &path, &body, |ctx, access, poll, reason| {
+            slips::reissue_slip(ctx, access, poll, path.number, reason).map(drop)
+        })
+    })
+}
+
+/// Send a slip by SMS to an owner who lives elsewhere.
+///
+/// Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The
+/// new slip cannot be printed. Only the chair may do this, and only if the service generates the
+/// credentials. Between 21:00 and 08:00, sending is delayed until the morning. If voting ends
+/// before then, the request is refused.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send",
+    tag = "slips",
+    operation_id = "send",
+    params(CommunityPath, VoterPath),
+    responses((status = 202, description = "Queued", body = Message))
+)]
+fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(NO_BODY, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        slip_origins::record(ctx, &poll.row.id, service.web_origin())?;
+        reply::json(202, &Message::from(remote::send(ctx, access, &poll, path.number)?))
+    })
+}
+
+/// Void a voter's slip without replacing it.
+///
+/// Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was
+/// sent by SMS, another SMS tells the owner that it is void. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void",
+    tag = "slips",
+    operation_id = "void",
+    params(CommunityPath, VoterPath),
+    request_body = NewSlip,
+    responses((status = 204, description = "Voided"))
+)]
+fn void_slip(call: StaffCall, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        change_slip(ctx, access, &path, &body, |ctx, access, poll, reason| {
+            slips::void(ctx, access, poll, path.number, reason)
+        })
+    })
+}
+
+/// Locks the poll, and runs `f` to replace or void a slip.
+fn change_slip(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    path: &VoterPath,
+    body: &Body<NewSlip>,
+    f: impl FnOnce(&mut Context<'_>, &CommunityAccess, &LockedPoll, VoidReason) -> Result<(), Error>,
+) -> Result<Reply> {
+    polls::load(ctx, access, &path.poll)?;
+    let poll = polls::lock(ctx, access, &path.poll)?;
+    f(ctx, access, &poll, body.read()?.because)?;
+    Ok(reply::no_content())
+}
+
+/// Get the QR code of a voter's slip as PNG.
+///
+/// Only the chair may do this, and only if the service generates the credentials. It is logged as
+/// an access to credentials.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code",
+    tag = "slips",
+    operation_id = "code",
+    params(CommunityPath, VoterPath),
+    responses((
+        status = 200,
+        description = "The QR code",
+        body = Vec<u8>,
+        content_type = "image/png"
+    ))
+)]
+async fn download_qr_code(call: StaffCall, path: PathParams<VoterPath>) -> Answer {
+    let service = call.shared_service();
+    let png = call.write_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let filter = VoterFilter { number: Some(path.number), ..VoterFilter::default() };
+        let printed = slips::load_for_printing(ctx, access, &poll, &filter, service.web_origin())?;
+        let slip = printed.first().ok_or(Error::NotFound)?;
+        let fragment = slip.fragment.as_ref().ok_or(Refusal::MadeByAuthority)?;
+
+        let link =
+            Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, **fragment));
+        Ok::<_, HandlerError>(qr::png(&link).ok_or(Refusal::NoWebOrigin)?)
+    });
+
+    let png = png.await?;
+    Ok(HttpResponse::Ok().content_type("image/png").body(png.to_vec()))
+}

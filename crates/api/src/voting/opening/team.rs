@@ -1,0 +1,227 @@
+//! The three people who run a poll.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::accounts::invite::InvitationLink;
+use yepiao_flows::voting::polls;
+use yepiao_flows::voting::team::{
+    self, Colleague, KeyHolders, Member, MemberState, Person, TeamInput,
+};
+use yepiao_flows::{Error, Permission};
+use yepiao_server::http::reply;
+use yepiao_server::state::service::Service;
+use yepiao_server::{
+    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router,
+    StaffCall, add_routes, to_rfc3339,
+};
+use yepiao_store::ids::{AccountId, PollId};
+use yepiao_store::voting::team::Side;
+
+use super::trustees::{TrusteeLink, to_trustee_link};
+
+/// The team to appoint. The caller is its first member.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTeam {
+    chair_side: Side,
+    #[schema(value_type = Vec<NewTeamMember>, min_items = 2, max_items = 2)]
+    colleagues: [NewTeamMember; 2],
+    key_holders: KeyHolders,
+    /// Whether existing trustee keys may be discarded if the trustees change.
+    #[serde(default)]
+    anew: bool,
+}
+
+/// One of the chair's two colleagues. Give either `account` or `name`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTeamMember {
+    /// The account of a member, teller or canvasser of the community.
+    #[schema(value_type = Option<String>, max_length = 64)]
+    account: Option<AccountId>,
+    /// The name of somebody to invite.
+    #[schema(max_length = 40)]
+    name: Option<String>,
+    side: Side,
+}
+
+impl NewTeamMember {
+    fn into_colleague(self) -> yepiao_flows::Result<Colleague> {
+        let person = match (self.account, self.name) {
+            (Some(account), None) => Person::Account(account),
+            (None, Some(name)) => Person::Newcomer(name),
+            _ => {
+                let messages = [
+                    "每位同事请填账号或姓名，只填一项",
+                    "Provide either an account or a name for each colleague",
+                ];
+                return Err(Error::field("/colleagues", "unknown", messages));
+            }
+        };
+        Ok(Colleague { person, side: self.side })
+    }
+}
+
+/// A poll's team.
+#[derive(Serialize, ToSchema)]
+struct Team {
+    /// The chair and the two colleagues, or an empty list if no team has been appointed.
+    members: Vec<TeamMember>,
+}
+
+/// A member of a poll's team.
+#[derive(Serialize, ToSchema)]
+struct TeamMember {
+    /// The member's number. The chair has number 1.
+    place: i64,
+    name: String,
+    side: Side,
+    state: MemberState,
+    /// Missing until the invitation is accepted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    account: Option<String>,
+    is_trustee: bool,
+}
+
+impl From<Member> for TeamMember {
+    fn from(member: Member) -> Self {
+        Self {
+            place: member.row.place,
+            name: member.row.name,
+            side: member.row.side,
+            state: member.state,
+            account: member.row.account_id.map(String::from),
+            is_trustee: member.row.is_trustee,
+        }
+    }
+}
+
+/// The invitations of the colleagues who are new to the team and have no account.
+#[derive(Serialize, ToSchema)]
+struct TeamInvitations {
+    invitations: Vec<TeamInvitation>,
+}
+
+/// A one-time link that gives a colleague all their roles. It is shown only once.
+#[derive(Serialize, ToSchema)]
+struct TeamInvitation {
+    place: i64,
+    link: String,
+    expires_at: Rfc3339,
+}
+
+/// Path parameters of a team member.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct TeamMemberPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The member's number: 2 or 3.
+    place: i64,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        name_team: Access::community(Permission::Conduct),
+        show_team: Access::community(Permission::SeeStaff),
+        renew_team_invitation: Access::community(Permission::Conduct),
+        create_own_link: Access::community(Permission::Prepare),
+    });
+}
+
+fn to_invitation(service: &Service, place: i64, link: &InvitationLink) -> TeamInvitation {
+    TeamInvitation {
+        place,
+        link: service.invitation_link(&link.secret).to_string(),
+        expires_at: to_rfc3339(link.expires_at),
+    }
+}
+
+/// Appoint or change the three-person team.
+///
+/// The two colleagues become members of the community's staff and tellers of this poll. A `side` is
+/// `office` for the subdistrict office or residents' committee, or `owners`.
+///
+/// `key_holders` selects the trustees: `team` for any two of the three, `chair` for the chair alone
+/// in a paper-only poll, or `others` if you appoint them separately or leave the key of a paper-only
+/// poll to the service. Only the chair may do this, until the opening is prepared or, if the
+/// service holds the key, until voting opens.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/team",
+    tag = "polls",
+    params(PollPath),
+    request_body = NewTeam,
+    responses((status = 201, description = "The new invitations", body = TeamInvitations))
+)]
+fn name_team(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTeam>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let NewTeam { chair_side, colleagues: [first, second], key_holders, anew } = body.read()?;
+        let colleagues = [first.into_colleague()?, second.into_colleague()?];
+        let input = TeamInput { chair_side, colleagues, key_holders, restart: anew };
+        let links = team::appoint(ctx, access, &poll, &input)?;
+
+        let invitations =
+            links.iter().map(|(place, link)| to_invitation(&service, *place, link)).collect();
+        reply::json(201, &TeamInvitations { invitations })
+    })
+}
+
+/// Get a poll's team.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/team",
+    tag = "polls",
+    params(PollPath),
+    responses((status = 200, description = "The team", body = Team))
+)]
+fn show_team(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let members = team::list(ctx, &poll)?.into_iter().map(TeamMember::from).collect();
+        reply::json(200, &Team { members })
+    })
+}
+
+/// Create a new invitation for a colleague who has not joined yet.
+///
+/// The previous invitation stops working. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation",
+    tag = "polls",
+    params(CommunityPath, TeamMemberPath),
+    responses((status = 201, description = "The invitation", body = TeamInvitation))
+)]
+fn renew_team_invitation(call: StaffCall, path: PathParams<TeamMemberPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let link = team::renew_invitation(ctx, access, &poll, path.place)?;
+        reply::json(201, &to_invitation(&service, path.place, &link))
+    })
+}
+
+/// Create your own trustee link.
+///
+/// Your previous link stops working. The response is 404 unless you are on the team and hold a key.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/team/trustee-link",
+    tag = "trustees",
+    params(PollPath),
+    responses((status = 201, description = "The link", body = TrusteeLink))
+)]
+fn create_own_link(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let link = team::create_own_trustee_link(ctx, access, &poll)?;
+        reply::json(201, &to_trustee_link(&service, link))
+    })
+}

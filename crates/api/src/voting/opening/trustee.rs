@@ -1,0 +1,108 @@
+//! Routes through which trustees follow the key ceremony and submit their messages. The link's
+//! secret is sent in the request body, never in a path.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::voting::opening::trustees::{self, TrusteeCeremony};
+use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::reply;
+use yepiao_server::{Answer, Call, Public, Router, add_routes};
+use zeroize::Zeroizing;
+
+use crate::voting::opening::trustees::TrusteeTable;
+
+/// A trustee's link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = ByLink)]
+struct CeremonyLinkBody {
+    /// The part of the link after `#`.
+    #[schema(value_type = String, max_length = 100)]
+    secret: Zeroizing<String>,
+}
+
+/// A key ceremony message, as written by `yepiao trustee`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = HandedIn)]
+struct CeremonyMessageBody {
+    /// The part of the link after `#`.
+    #[schema(value_type = String, max_length = 100)]
+    secret: Zeroizing<String>,
+    /// The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the
+    /// member's part of the joint key.
+    #[schema(minimum = 1, maximum = 3)]
+    step: i64,
+    /// The exact text of the message.
+    message: String,
+}
+
+/// The key ceremony as a trustee sees it.
+#[derive(Serialize, ToSchema)]
+struct TrusteeView {
+    /// The poll's id.
+    poll: String,
+    /// The poll's title.
+    title: String,
+    /// The trustee's number, starting at 1.
+    place: i64,
+    table: TrusteeTable,
+}
+
+impl From<TrusteeCeremony> for TrusteeView {
+    fn from(ceremony: TrusteeCeremony) -> Self {
+        let TrusteeCeremony { seat, title, state } = ceremony;
+        Self { poll: seat.poll_id.into(), title, place: seat.place, table: state.into() }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_ceremony: Public,
+        submit_message: Public,
+    });
+}
+
+/// Get the state of the key ceremony, as a trustee.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/trustee/table",
+    tag = "trustees",
+    operation_id = "look",
+    request_body = CeremonyLinkBody,
+    responses((status = 200, description = "The state of the ceremony", body = TrusteeView))
+)]
+async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
+    call.check_attempt_limit()?;
+    let CeremonyLinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
+    let ceremony =
+        call.query_anonymous_value(move |ctx| Ok(trustees::find_by_link(ctx, &secret)?)).await?;
+    call.to_response(reply::json(200, &TrusteeView::from(ceremony)))
+}
+
+/// Submit a message of the key ceremony, as a trustee.
+///
+/// It is checked before it is stored, and can never be changed. Submitting it again has no effect.
+#[utoipa::path(
+    post,
+    path = "/api/v1/public/trustee/messages",
+    tag = "trustees",
+    operation_id = "hand_in",
+    request_body = CeremonyMessageBody,
+    responses((
+        status = 200,
+        description = "The state of the ceremony after the message",
+        body = TrusteeView
+    ))
+)]
+async fn submit_message(call: Call, body: Body<CeremonyMessageBody, LARGE_BODY_LIMIT>) -> Answer {
+    call.check_attempt_limit()?;
+    let CeremonyMessageBody { secret, step, message } =
+        body.read().map_err(|failure| call.problem(failure))?;
+    let ceremony = call
+        .write_anonymous_value(move |ctx| {
+            Ok(trustees::submit_message(ctx, &secret, step, &message)?)
+        })
+        .await?;
+    call.to_response(reply::json(200, &TrusteeView::from(ceremony)))
+}

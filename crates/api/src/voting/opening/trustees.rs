@@ -1,0 +1,248 @@
+//! Trustees (钥匙保管人): their appointment, and the public state of the key ceremony.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_crypto::hash::Digest;
+use yepiao_flows::voting::opening::trustees::{self, CeremonyState, Link};
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Error, Permission};
+use yepiao_server::http::reply;
+use yepiao_server::state::service::Service;
+use yepiao_server::{
+    Access, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Public,
+    PublicPollPath, Result, Router, StaffCall, add_routes,
+};
+use yepiao_store::ids::PollId;
+
+/// The trustees to appoint for a poll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTrustees {
+    /// Names of the trustees who hold an individual key. All of them are needed for the count.
+    #[serde(default)]
+    #[schema(max_items = 32)]
+    singles: Vec<String>,
+    /// Names of the holders of the joint key.
+    #[serde(default)]
+    #[schema(max_items = 32)]
+    members: Vec<String>,
+    /// How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0
+    /// if there is no joint key.
+    #[serde(default)]
+    threshold: u32,
+    /// Whether to discard messages that trustees have already submitted.
+    #[serde(default)]
+    anew: bool,
+}
+
+/// The trustees' new links. They are shown only once.
+#[derive(Serialize, ToSchema)]
+struct TrusteeLinks {
+    links: Vec<TrusteeLink>,
+}
+
+/// A trustee's link. Whoever has it can act as this trustee.
+#[derive(Serialize, ToSchema)]
+pub(super) struct TrusteeLink {
+    /// The trustee's number, starting at 1.
+    place: i64,
+    name: String,
+    link: String,
+}
+
+/// The trustees of a poll and the state of their key ceremony. This data is public.
+#[derive(Serialize, ToSchema)]
+pub(super) struct TrusteeTable {
+    /// How many holders of the joint key are needed to decrypt the totals.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    threshold: Option<i64>,
+    trustees: Vec<TrusteeSeat>,
+    messages: Vec<TrusteeMessage>,
+    /// The content of `trustees.json`. Missing until the key is complete.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    list: Option<String>,
+    /// SHA-256 of `trustees.json`, hexadecimal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    digest: Option<String>,
+}
+
+/// A trustee.
+#[derive(Serialize, ToSchema)]
+struct TrusteeSeat {
+    /// The trustee's number, starting at 1.
+    place: i64,
+    name: String,
+    /// The trustee's number among the joint key's holders, starting at 1. Missing for a trustee
+    /// with an individual key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    member: Option<i64>,
+}
+
+/// A key ceremony message from a trustee.
+#[derive(Serialize, ToSchema)]
+struct TrusteeMessage {
+    /// The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of
+    /// the joint key).
+    step: i64,
+    place: i64,
+    /// The exact text of the message.
+    message: String,
+}
+
+impl From<CeremonyState> for TrusteeTable {
+    fn from(state: CeremonyState) -> Self {
+        let to_seat = |seat: yepiao_store::voting::trustee::TrusteeRow| TrusteeSeat {
+            place: seat.place,
+            name: seat.name,
+            member: seat.member,
+        };
+        let message = |message: yepiao_store::voting::trustee::Message| TrusteeMessage {
+            step: message.step,
+            place: message.place,
+            message: message.message,
+        };
+
+        Self {
+            threshold: state.ceremony.threshold,
+            digest: state
+                .ceremony
+                .list
+                .as_ref()
+                .map(|list| Digest::of(list.as_bytes()).to_string()),
+            list: state.ceremony.list,
+            trustees: state.seats.into_iter().map(to_seat).collect(),
+            messages: state.messages.into_iter().map(message).collect(),
+        }
+    }
+}
+
+/// Path parameters of a trustee.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct TrusteePath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The trustee's number, starting at 1.
+    place: i64,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        appoint_trustees: Access::community(Permission::Conduct),
+        show_trustees: Access::community(Permission::See).read_only(),
+        replace_link: Access::community(Permission::Conduct),
+        list_trustees: Public,
+    });
+}
+
+pub(super) fn to_trustee_link(service: &Service, link: Link) -> TrusteeLink {
+    TrusteeLink {
+        place: link.seat.place,
+        name: link.seat.name,
+        link: service.trustee_link(&link.secret).to_string(),
+    }
+}
+
+fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &PollId) -> Result<TrusteeTable> {
+    Ok(trustees::load_ceremony_state(ctx, poll)?.ok_or(Error::NotFound)?.into())
+}
+
+/// Appoint the trustees and create a link for each.
+///
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/trustees",
+    tag = "trustees",
+    operation_id = "name",
+    params(PollPath),
+    request_body = NewTrustees,
+    responses((
+        status = 201,
+        description = "The trustees' links, which are shown only once",
+        body = TrusteeLinks
+    ))
+)]
+fn appoint_trustees(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewTrustees>,
+) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let NewTrustees { singles, members, threshold, anew: restart } = body.read()?;
+        let links = trustees::appoint(
+            ctx,
+            access,
+            &poll,
+            &trustees::TrusteeNames { single_key_holders: singles, members, threshold, restart },
+        )?;
+
+        let links = links.into_iter().map(|link| to_trustee_link(&service, link)).collect();
+        reply::json(201, &TrusteeLinks { links })
+    })
+}
+
+/// Get the trustees and the state of their key ceremony.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/trustees",
+    tag = "trustees",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The trustees", body = TrusteeTable))
+)]
+fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        reply::json(200, &load_ceremony(ctx, &path.poll)?)
+    })
+}
+
+/// Create a new link for a trustee.
+///
+/// The previous link stops working. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link",
+    tag = "trustees",
+    operation_id = "relink",
+    params(CommunityPath, TrusteePath),
+    responses((status = 201, description = "The link", body = TrusteeLink))
+)]
+fn replace_link(call: StaffCall, path: PathParams<TrusteePath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let link = trustees::renew_link(ctx, access, &poll, path.place)?;
+        reply::json(201, &to_trustee_link(&service, link))
+    })
+}
+
+/// Get the trustees of a public poll and the state of their key ceremony.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/trustees",
+    tag = "public",
+    operation_id = "holders",
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The trustees",
+        body = TrusteeTable,
+        headers(("ETag" = String))
+    ))
+)]
+fn list_trustees(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        polls::load_public(ctx, &path.poll)?;
+        Ok(reply::with_one_minute_cache(reply::json(200, &load_ceremony(ctx, &path.poll)?)?))
+    })
+}

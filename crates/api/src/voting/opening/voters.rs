@@ -1,0 +1,220 @@
+//! The frozen voter list of a poll and its credentials, which an authority or the service
+//! generates.
+
+use std::sync::Arc;
+
+use actix_web::web::Payload;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_election::log::opening::Maker as CredentialMaker;
+use yepiao_election::participants::registrar::Points;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::voting::opening::voters::{
+    self, CredentialSource, FrozenVoters, PreparedVoterList,
+};
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Error, Permission, Refusal};
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
+
+/// Maximum size of `points.json`: 16 MiB, enough for 100,000 voters.
+const MAX_POINTS_FILE_BYTES: usize = 16 << 20;
+
+/// The party that generates the poll's credentials. Technically, it could vote in place of any
+/// owner who does not vote.
+#[derive(Deserialize, ToSchema)]
+#[serde(tag = "made_by", rename_all = "snake_case", deny_unknown_fields)]
+enum NewVoters {
+    /// An external registrar, whose machine reads `voters.json` and returns `points.json`.
+    Authority {},
+    /// The service generates the credentials.
+    Service {
+        /// An optional note on why the service generates the credentials. Only staff see it.
+        #[schema(min_length = 1, max_length = 400)]
+        because: Option<String>,
+    },
+}
+
+/// The frozen voter list of a poll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = VotersShown)]
+struct VoterListView {
+    /// The id of the roll's version.
+    roll_version: String,
+    made_by: CredentialMaker,
+    /// The note on why the service generates the credentials, if one was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    because: Option<String>,
+    frozen_at: Rfc3339,
+    voters: i64,
+    /// Number of voters without a credential.
+    waiting: i64,
+    /// The number of voters whose phone number was added or changed by staff in the 90 days before
+    /// the list was frozen. This figure is public.
+    changed_phones: i64,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        freeze_voters: Access::community(Permission::Conduct),
+        show_voters: Access::community(Permission::See).read_only(),
+        export_voters: Access::community(Permission::Conduct),
+        import_credentials: Access::community(Permission::Conduct),
+    });
+}
+
+fn voters_reply(status: u16, frozen_voters: FrozenVoters) -> Result<Reply> {
+    let FrozenVoters { list, voters, no_credential_count: waiting } = frozen_voters;
+    let view = VoterListView {
+        roll_version: list.roll_version_id.into(),
+        made_by: list.made_by,
+        because: list.because.filter(|reason| !reason.is_empty()),
+        frozen_at: to_rfc3339(list.frozen_at),
+        voters,
+        waiting,
+        changed_phones: list.changed_phones,
+    };
+    reply::json(status, &view)
+}
+
+/// Freeze the announced roll as the poll's voter list.
+///
+/// This also sets who generates the credentials, and issues a slip to every voter. Only the chair
+/// may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters",
+    tag = "voters",
+    operation_id = "freeze",
+    params(PollPath),
+    request_body = NewVoters,
+    responses((status = 201, description = "Frozen", body = VoterListView))
+)]
+async fn freeze_voters(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewVoters>,
+) -> Answer {
+    let path_copy = path.clone();
+    let body_copy = body.clone();
+    let pending_list = call.query_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path_copy.poll)?;
+        let issuer = match body_copy.read()? {
+            NewVoters::Authority {} => CredentialSource::Authority,
+            NewVoters::Service { because: reason } => CredentialSource::Service { reason },
+        };
+
+        // Do not return an error yet. A retried request must reach the final write, where it gets
+        // its stored response.
+        match voters::prepare_list(ctx, access, &poll, issuer) {
+            Err(Error::Refused(refusal)) => Ok(Err(refusal)),
+            prepared => Ok(Ok(prepared?)),
+        }
+    });
+    let prepared: Arc<Result<PreparedVoterList, Refusal>> = Arc::new(pending_list.await?);
+
+    for batch in 0..Result::as_ref(&prepared).map_or(0, PreparedVoterList::batch_count) {
+        let path_copy = path.clone();
+        let prepared = prepared.clone();
+        call.write_value(move |ctx, access| {
+            let poll = polls::lock(ctx, access, &path_copy.poll)?;
+            let prepared = Result::as_ref(&prepared).map_err(|refusal| *refusal)?;
+            Ok(voters::write_batch(ctx, access, &poll, prepared, batch)?)
+        })
+        .await?;
+    }
+
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let prepared = Result::as_ref(&prepared).map_err(|refusal| *refusal)?;
+        voters_reply(201, voters::freeze(ctx, access, &poll, prepared)?)
+    })
+    .await
+}
+
+/// Get the number of voters, and who generates their credentials.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters",
+    tag = "voters",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The voters", body = VoterListView))
+)]
+fn show_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        voters_reply(200, voters::find_frozen_list(ctx, &path.poll)?.ok_or(Error::NotFound)?)
+    })
+}
+
+/// Export `voters.json` for the authority that generates the credentials.
+///
+/// The file contains addresses, masked names and serials. Each export is logged. Only the chair may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/export",
+    tag = "voters",
+    operation_id = "export",
+    params(PollPath),
+    responses((status = 200, description = "voters.json", body = Object))
+)]
+fn export_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let body = voters::export_voter_list(ctx, access, &poll, service.web_origin())?;
+        Ok(Reply { status: 200, headers: Vec::new(), body })
+    })
+}
+
+/// Import `points.json` from the credential authority.
+///
+/// The file contains a public credential for each voter and replaces an earlier import. Only the
+/// chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/voters/points",
+    tag = "voters",
+    operation_id = "import",
+    params(PollPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "points.json, 16 MiB at most"
+    ),
+    responses((status = 200, description = "Imported", body = VoterListView))
+)]
+async fn import_credentials(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    payload: Payload,
+) -> Answer {
+    // Check the caller's permissions before receiving the large body.
+    let path_copy = path.clone();
+    call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
+        .await?;
+
+    let bytes = call.receive_file(payload, MAX_POINTS_FILE_BYTES).await?;
+    let points: Points = serde_json::from_slice(&bytes).map_err(|error| {
+        let line = error.line();
+        let column = error.column();
+        let expected = [
+            format!("应为未经改动的 points.json；第 {line} 行第 {column} 列不对"),
+            format!("Expected an unmodified points.json. See line {line}, column {column}"),
+        ];
+        call.problem(HandlerError::malformed("", expected))
+    })?;
+
+    call.write(bytes, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        voters_reply(200, voters::import(ctx, access, &poll, &points)?)
+    })
+    .await
+}

@@ -1,0 +1,105 @@
+//! The second review of changes of owners that were made after a poll's roll was frozen.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::late_owners::{self, WaitingChange};
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::views::claims::{SecondReview, SecondVerdict};
+use yepiao_server::views::rolls::Address;
+use yepiao_server::{
+    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
+};
+use yepiao_store::ids::LateOwnerId;
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_owner_changes: Access::community(Permission::SeeClaims),
+        review_owner_change: Access::community(Permission::DecideClaims),
+    });
+}
+
+/// The changes of owners that wait for a second person.
+#[derive(Serialize, ToSchema)]
+struct OwnerChanges {
+    /// The oldest 20.
+    changes: Vec<OwnerChange>,
+}
+
+/// A change to the names on one unit.
+#[derive(Serialize, ToSchema)]
+struct OwnerChange {
+    id: String,
+    unit: Address,
+    /// The name of the staff member who changed the roll.
+    entered_by: String,
+    /// The number of the claim that holds the owner's documents.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    claim_number: Option<String>,
+    review: SecondReview,
+}
+
+/// The second person's decision on a change of owners.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct OwnerChangeReview {
+    /// The change's id.
+    #[schema(value_type = String, max_length = 80)]
+    change: LateOwnerId,
+    verdict: SecondVerdict,
+}
+
+/// List the changes of owners that wait for approval.
+///
+/// After the announcement, every claim, correction or import that changes a unit's names creates
+/// one. The access is recorded in the audit log.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/owner-changes/look",
+    tag = "claims",
+    params(PollPath),
+    responses((status = 200, description = "The waiting changes", body = OwnerChanges))
+)]
+fn list_owner_changes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let to_view = |waiting: WaitingChange| OwnerChange {
+            review: SecondReview::new(&waiting.change, &access.caller().account),
+            unit: waiting.change.row.address().into(),
+            id: waiting.change.row.id.into(),
+            entered_by: waiting.entered_by,
+            claim_number: waiting.claim_number,
+        };
+        let waiting = late_owners::list_waiting(ctx, access, &poll)?;
+        reply::json(200, &OwnerChanges { changes: waiting.into_iter().map(to_view).collect() })
+    })
+}
+
+/// Decide whether a change of owners applies to a poll.
+///
+/// The caller must be the chair or a member, and not the person who changed the roll. An approval
+/// is published in the poll's `late_owners`. It changes neither weights nor ballots already cast.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/owner-changes/review",
+    tag = "claims",
+    params(PollPath),
+    request_body = OwnerChangeReview,
+    responses((status = 204, description = "Recorded"))
+)]
+fn review_owner_change(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<OwnerChangeReview>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let OwnerChangeReview { change, verdict } = body.read()?;
+
+        late_owners::review_change(ctx, access, &poll, &change, verdict.into())?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,693 @@
+//! Counting paper ballots. Two tellers each submit the totals, then both sign the tally sheet.
+
+use std::collections::BTreeMap;
+
+use actix_web::HttpResponse;
+use actix_web::http::header;
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
+use yepiao_election::record::Edition;
+use yepiao_election::weight::Weight;
+use yepiao_flows::accounts::audit::{self, Action};
+use yepiao_flows::base::files;
+use yepiao_flows::voting::paper::{CountMethod, CountStep, counters, drafts};
+use yepiao_flows::voting::polls::Poll;
+use yepiao_flows::voting::{counting, exact_figures, paper, polls};
+use yepiao_flows::{CommunityAccess, Context, Permission};
+use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::reply;
+use yepiao_server::render::print::count_sheet::html;
+use yepiao_server::render::print::frame::Frame;
+use yepiao_server::views::rulings::RulingObstacle;
+use yepiao_server::{
+    Access, Answer, Callers, HandlerError, PathParams, PendingAnswer, PollPath, Result, Rfc3339,
+    Router, StaffCall, add_routes, to_rfc3339,
+};
+use yepiao_store::Timestamp;
+
+/// The state of a poll's paper ballots.
+#[derive(Serialize, ToSchema)]
+struct Papers {
+    balance: PaperBalance,
+    /// The number of invalid returned paper ballots for each reason.
+    reasons: BTreeMap<String, u64>,
+    /// The current round of counting, starting at 1.
+    round: i64,
+    /// Whether a ruling has ordered a recount that is not sealed yet. Anybody who may rule can then
+    /// use the tellers' counting routes, and at least one of the two counters must be new.
+    recount: bool,
+    /// The tellers who have entered totals in this round. The totals stay hidden until both tellers
+    /// agree.
+    entered: Vec<PaperTeller>,
+    /// How this round is counted, once somebody has entered totals. It is `read_aloud` if either
+    /// teller said so.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    method: Option<CountMethod>,
+    /// The caller's last step in this round: `entered` the totals, or `uploaded` the signed sheet.
+    /// Only `GET …/papers` includes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    own_step: Option<CountStep>,
+    /// The colleagues who could make the other count. Check your pair here before you start. Only
+    /// `GET …/papers` includes it, and only while you may count.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    partners: Option<Vec<PaperPartner>>,
+    /// How many unreturned ballots the caller gave out, and therefore cannot receive. Only
+    /// `GET …/papers` includes it, and only if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    own_outstanding: Option<i64>,
+    /// Whether the caller may get the totals, the tally sheet and its scan.
+    may_see_totals: bool,
+    /// JSON pointers into `questions` that show where the two tellers' entries differed in the
+    /// previous round.
+    #[schema(example = json!(["/0/options/1/area"]))]
+    differences: Vec<String>,
+    /// Whether two tellers agree on the totals.
+    agreed: bool,
+    /// SHA-256 of the scan of the signed sheet, hexadecimal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    scan: Option<String>,
+    /// When the sheet was sealed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    sealed_at: Option<Rfc3339>,
+    /// The serials of envelopes that were lost or disowned, and replaced. Take them out of the box,
+    /// keep them sealed and count them as void. Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    set_aside: Vec<String>,
+    /// The restarts of the count, oldest first.
+    begun_anew: Vec<PaperRestart>,
+}
+
+/// A colleague who may count. Once one of them has entered totals, the others are not listed.
+#[derive(Serialize, ToSchema)]
+struct PaperPartner {
+    name: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    obstacle: Option<RulingObstacle>,
+}
+
+impl From<counters::Partner> for PaperPartner {
+    fn from(counters::Partner { name, obstacle }: counters::Partner) -> Self {
+        Self { name, obstacle: obstacle.map(RulingObstacle::from) }
+    }
+}
+
+/// A restart of the count before its sheet was sealed.
+#[derive(Serialize, ToSchema)]
+struct PaperRestart {
+    at: Rfc3339,
+    /// The teller who restarted the count.
+    by: String,
+    reason: String,
+}
+
+impl From<paper::CountRestart> for PaperRestart {
+    fn from(restart: paper::CountRestart) -> Self {
+        Self { at: to_rfc3339(restart.at), by: restart.by, reason: restart.reason }
+    }
+}
+
+/// The reason for restarting a count.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewPaperRestart {
+    #[schema(min_length = 1, max_length = 200, example = "计票人王芳住院，不能签字")]
+    reason: String,
+}
+
+impl Papers {
+    fn new(
+        ctx: &mut Context<'_>,
+        access: &CommunityAccess,
+        poll: &Poll,
+        state: paper::PaperProgress,
+    ) -> Result<Self> {
+        Ok(Self {
+            balance: state.serials.into(),
+            reasons: state.reasons,
+            set_aside: state.set_aside,
+            round: state.round,
+            recount: state.is_recount,
+            entered: state.tellers.into_iter().map(PaperTeller::from).collect(),
+            method: state.method,
+            own_step: None,
+            partners: None,
+            own_outstanding: None,
+            may_see_totals: exact_figures::may_see_paper_totals(ctx, access, poll)?,
+            differences: state.differences,
+            begun_anew: state.restarts.into_iter().map(PaperRestart::from).collect(),
+            agreed: state.agreed,
+            scan: state.scan,
+            sealed_at: state.sealed_at.map(to_rfc3339),
+        })
+    }
+}
+
+/// The number of paper ballots by state: printed = issued + unused, issued = returned +
+/// outstanding, returned = valid + void + duplicate.
+#[derive(Serialize, ToSchema)]
+struct PaperBalance {
+    printed: u64,
+    issued: u64,
+    unused: u64,
+    returned: u64,
+    outstanding: u64,
+    valid: u64,
+    void: u64,
+    duplicate: u64,
+}
+
+impl From<Serials> for PaperBalance {
+    fn from(serials: Serials) -> Self {
+        let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
+            serials;
+        Self { printed, issued, unused, returned, outstanding, valid, void, duplicate }
+    }
+}
+
+/// A teller who has counted the paper ballots.
+#[derive(Serialize, ToSchema)]
+struct PaperTeller {
+    name: String,
+    entered: Rfc3339,
+}
+
+impl From<Teller> for PaperTeller {
+    fn from(teller: Teller) -> Self {
+        Self {
+            name: teller.name,
+            entered: to_rfc3339(Timestamp::try_from(teller.entered).unwrap_or(Timestamp::MAX)),
+        }
+    }
+}
+
+/// The totals of one teller.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperTally {
+    pile: PaperPile,
+    /// The totals for each question, in the election's order.
+    #[schema(max_items = 200)]
+    questions: Vec<PaperQuestionTotals>,
+    /// Send `read_aloud` if one teller read the ballots aloud while the other typed them. Whoever
+    /// may confirm your totals then gets your draft key. The default is `independent`.
+    #[serde(default)]
+    method: Option<CountMethod>,
+}
+
+/// The number of paper ballots of each kind that the teller counted by hand.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperPile {
+    /// Paper ballots that were printed but not issued.
+    unused: u64,
+    /// The number of valid envelopes. These envelopes were opened.
+    valid: u64,
+    void: u64,
+    /// The number of duplicate envelopes. They are not opened.
+    duplicate: u64,
+}
+
+/// The totals for a question.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = PaperCounted)]
+struct PaperQuestionTotals {
+    /// Votes for each answer, in order.
+    #[schema(max_items = 200)]
+    options: Vec<PaperWeight>,
+    /// Paper ballots with a valid answer, including abstentions (弃权).
+    valid: PaperWeight,
+    /// Paper ballots without an answer.
+    blank: PaperWeight,
+    /// Paper ballots with an invalid answer.
+    invalid: PaperWeight,
+}
+
+/// A number of people and their area in 0.01 m².
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperWeight {
+    people: u64,
+    area: u64,
+}
+
+impl From<PaperWeight> for Weight {
+    fn from(weight: PaperWeight) -> Self {
+        Self { people: weight.people, area: weight.area }
+    }
+}
+
+impl From<Weight> for PaperWeight {
+    fn from(weight: Weight) -> Self {
+        Self { people: weight.people, area: weight.area }
+    }
+}
+
+impl From<PaperQuestionTotals> for QuestionTotals {
+    fn from(totals: PaperQuestionTotals) -> Self {
+        Self {
+            options: totals.options.into_iter().map(Weight::from).collect(),
+            valid: totals.valid.into(),
+            blank: totals.blank.into(),
+            invalid: totals.invalid.into(),
+        }
+    }
+}
+
+impl From<QuestionTotals> for PaperQuestionTotals {
+    fn from(totals: QuestionTotals) -> Self {
+        Self {
+            options: totals.options.into_iter().map(PaperWeight::from).collect(),
+            valid: totals.valid.into(),
+            blank: totals.blank.into(),
+            invalid: totals.invalid.into(),
+        }
+    }
+}
+
+/// The totals on which two tellers agree.
+#[derive(Serialize, ToSchema)]
+struct PaperTotals {
+    balance: PaperBalance,
+    tellers: Vec<PaperTeller>,
+    questions: Vec<PaperQuestionTotals>,
+}
+
+/// Identifies the scan of the tally sheet by its digest.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperScan {
+    /// SHA-256 of the scan, hexadecimal.
+    #[schema(max_length = 64)]
+    scan: String,
+}
+
+/// A sealed tally sheet.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PaperSealed)]
+struct SealedSheet {
+    /// The hexadecimal SHA-256 of `paper.json`, as recorded in the public log.
+    sheet: String,
+}
+
+/// The areas printed on the valid paper ballots.
+#[derive(Serialize, ToSchema)]
+struct PaperAreas {
+    /// The area on each paper ballot in 0.01 m², in ascending order.
+    areas: Vec<u64>,
+}
+
+/// The key for one teller's unfinished count.
+#[derive(Serialize, ToSchema)]
+struct PaperDraftKey {
+    /// 32 random bytes in hexadecimal.
+    key: String,
+    /// The method to count with: that of any submitted totals, or else your choice, or else a
+    /// colleague's. The default is `read_aloud`, and `independent` for a recount.
+    method: CountMethod,
+    /// Where you last said that your entries are stored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    address: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    typist: Option<PaperTypist>,
+}
+
+/// A colleague who is typing ballots that are read aloud, or has submitted their totals.
+#[derive(Serialize, ToSchema)]
+struct PaperTypist {
+    name: String,
+    /// Where the colleague's entries are stored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    address: Option<String>,
+    /// The colleague's draft key, while totals that were submitted as `read_aloud` await your
+    /// confirmation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    key: Option<String>,
+}
+
+impl From<drafts::Draft> for PaperDraftKey {
+    fn from(drafts::Draft { key, method, address, typist }: drafts::Draft) -> Self {
+        let typist = typist.map(|drafts::Typist { name, address, key }| PaperTypist {
+            name,
+            address,
+            key: key.map(|key| key.as_str().to_owned()),
+        });
+        Self { key: key.as_str().to_owned(), method, address, typist }
+    }
+}
+
+/// How and where a teller is typing the ballots.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperDraft {
+    method: CountMethod,
+    /// The origin of the page that stores your entries. Omit it until there are any.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 300, example = "http://localhost:8080")]
+    address: Option<String>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    let totals_readers =
+        Access::poll(Permission::SeePapers).described_as(Callers::With(Permission::SeePaperTotals));
+    add_routes!(router, {
+        list_areas: Access::counters(),
+        create_draft_key: Access::counters(),
+        describe_draft: Access::counters(),
+        show_papers: Access::poll(Permission::SeePapers).read_only(),
+        submit_totals: Access::counters(),
+        show_totals: totals_readers.read_only(),
+        print_sheet: totals_readers,
+        upload_scan: Access::counters(),
+        show_scan: totals_readers,
+        seal_count: Access::counters(),
+        restart_count: Access::counters(),
+    });
+}
+
+/// Get the state of a poll's paper ballots.
+///
+/// Shows the number of paper ballots in each state and the progress of the count, but never the
+/// totals. Canvassers have no access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers",
+    tag = "papers",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The paper ballots", body = Papers))
+)]
+fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let own_step = paper::find_own_step(ctx, access, &poll)?;
+        let given_out = paper::count_own_outstanding(ctx, access, &poll)?;
+        let own_outstanding = (given_out > 0).then_some(given_out);
+
+        let partners = counters::list_partners(ctx, access, &poll)?
+            .map(|partners| partners.into_iter().map(PaperPartner::from).collect());
+
+        let state = paper::state(ctx, &poll)?;
+        let shared = Papers::new(ctx, access, &poll, state)?;
+        reply::json(200, &Papers { own_step, partners, own_outstanding, ..shared })
+    })
+}
+
+/// List the areas of the valid paper ballots.
+///
+/// A client can use the list to check each area that is typed in. Only the poll's tellers may get
+/// it, during the paper count.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/areas",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The areas", body = PaperAreas))
+)]
+fn list_areas(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        reply::json(200, &PaperAreas { areas: paper::list_areas(ctx, access, &poll)? })
+    })
+}
+
+/// Get the key for your unfinished count.
+///
+/// A client can use the key to encrypt the ballots that it stores locally. Each person who may count
+/// has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+///
+/// While a colleague's `read_aloud` totals await confirmation, you also get her key. This is recorded
+/// in the audit log.
+///
+/// The request is refused if every one of your `partners` has an obstacle.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/draft-key",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The key", body = PaperDraftKey))
+)]
+fn create_draft_key(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write(Bytes::new(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        reply::json(200, &PaperDraftKey::from(drafts::open(ctx, access, &poll)?))
+    })
+}
+
+/// Say how and where you are counting.
+///
+/// `POST …/papers/draft-key` reports this to you and your colleagues, so that a client can offer the
+/// same method and explain missing entries. Only the method sent with the totals reaches the tally
+/// sheet.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/draft",
+    tag = "papers",
+    params(PollPath),
+    request_body = PaperDraft,
+    responses((status = 204, description = "Recorded"))
+)]
+fn describe_draft(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PaperDraft>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let PaperDraft { method, address } = body.read()?;
+        drafts::describe(ctx, access, &poll, method, address.as_deref())?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Enter a teller's totals.
+///
+/// Totals are entered after voting ends, by number of voters and by area. If the two tellers'
+/// totals differ, the tellers see which entries differ and count again. Only the poll's tellers may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/tally",
+    tag = "papers",
+    operation_id = "tally",
+    params(PollPath),
+    request_body = PaperTally,
+    responses((status = 200, description = "Entered", body = Papers))
+)]
+fn submit_totals(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PaperTally, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let PaperTally { pile: PaperPile { unused, valid, void, duplicate }, questions, method } =
+            body.read()?;
+        let method = method.unwrap_or(CountMethod::Independent);
+        let pile = Pile { unused, valid, void, duplicate };
+        let tally = paper::Tally {
+            pile,
+            questions: questions.into_iter().map(QuestionTotals::from).collect(),
+        };
+        let state = paper::submit_tally(ctx, access, &poll, &tally, method)?;
+        reply::json(200, &Papers::new(ctx, access, &poll, state)?)
+    })
+}
+
+/// Get the totals on which both tellers agree.
+///
+/// The totals are printed on the tally sheet, which the tellers sign by hand.
+///
+/// Exact areas can reveal a home's choice, so tellers have access only until the result is final.
+/// Members have access only during a recount in which they have counted, or if the poll's figures
+/// are public. `GET …/papers` says whether you have access.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/totals",
+    tag = "papers",
+    operation_id = "totals",
+    params(PollPath),
+    responses((status = 200, description = "The totals", body = PaperTotals))
+)]
+fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
+
+        let totals = paper::totals(ctx, &poll)?;
+        let view = PaperTotals {
+            balance: totals.serials.into(),
+            tellers: totals.tellers.into_iter().map(PaperTeller::from).collect(),
+            questions: totals.questions.into_iter().map(PaperQuestionTotals::from).collect(),
+        };
+        reply::json(200, &view)
+    })
+}
+
+/// Get the tally sheet as a printable page.
+///
+/// The page has spaces for both tellers' signatures. Access is limited as for `GET …/papers/totals`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
+
+        let totals = paper::totals(ctx, &poll)?;
+        let tellers = poll.find_required_tellers();
+        let frame = Frame::for_poll(ctx, &service, &poll)?;
+        let frame = match counting::public_edition(ctx, &poll)? {
+            Edition::Public => frame.not_for_posting(),
+            Edition::Full => frame,
+        };
+        Ok(reply::page(&html(&frame, &totals, tellers)))
+    })
+}
+
+/// Upload the scan of the signed tally sheet.
+///
+/// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
+/// who counted may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
+    tag = "papers",
+    operation_id = "keep_scan",
+    params(PollPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The scan"
+    ),
+    responses((status = 200, description = "The stored scan", body = PaperScan))
+)]
+async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Payload) -> Answer {
+    let path_copy = path.clone();
+    call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
+        .await?;
+
+    let scan = call.receive_upload(payload, files::Kind::PaperSheet).await?;
+    call.write(Bytes::from(scan.digest()), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        reply::json(200, &PaperScan { scan: paper::save_scan(ctx, access, &poll, &scan)? })
+    })
+    .await
+}
+
+/// Download the scan of the tally sheet.
+///
+/// The download is recorded in the audit log. Access is limited as for `GET …/papers/totals`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
+    tag = "papers",
+    params(PollPath),
+    responses((
+        status = 200,
+        description = "The scan",
+        content(
+            (Vec<u8> = "image/jpeg"),
+            (Vec<u8> = "image/png"),
+            (Vec<u8> = "image/webp"),
+            (Vec<u8> = "application/pdf")
+        )
+    ))
+)]
+async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
+    let pending = call.write_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
+
+        let scan = paper::scan(ctx, &poll)?;
+        audit::record_in_community(ctx, access, Action::LookedAtPaperSheet, &path.poll, &[])?;
+        Ok::<_, HandlerError>(scan)
+    });
+    let (media, bytes) = pending.await?;
+
+    let mut response = HttpResponse::Ok();
+    // PDF files are stored unchanged. These headers stop any script in them from running under this
+    // service's origin.
+    response.insert_header((header::CONTENT_DISPOSITION, "attachment; filename=\"paper-sheet\""));
+    response.insert_header((
+        header::CONTENT_SECURITY_POLICY,
+        "sandbox; default-src 'none'; frame-ancestors 'none'",
+    ));
+    Ok(response.content_type(media.as_str()).body(bytes.to_vec()))
+}
+
+/// Seal the tally sheet.
+///
+/// The service signs the sheet with the poll's key and records it in the public log. One teller
+/// uploads the scan of the sheet. The other teller checks the scan and then calls this route.
+///
+/// Sealing a recount signs the corrected result and restarts the objection period.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/seal",
+    tag = "papers",
+    operation_id = "seal",
+    params(PollPath),
+    request_body = PaperScan,
+    responses((status = 200, description = "Sealed", body = SealedSheet))
+)]
+fn seal_count(call: StaffCall, path: PathParams<PollPath>, body: Body<PaperScan>) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let mut poll = polls::lock(ctx, access, &path.poll)?;
+        let sheet = paper::seal(ctx, access, &mut poll, &body.read()?.scan)?;
+        reply::json(200, &SealedSheet { sheet: sheet.to_string() })
+    })
+}
+
+/// Restart the paper count.
+///
+/// Use this to change the counters once one or both have entered totals. Those totals are discarded,
+/// but the draft keys are kept. Anybody who may count can do this until the sheet is sealed. The
+/// reason is stored with the count.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",
+    tag = "papers",
+    operation_id = "begin_anew",
+    params(PollPath),
+    request_body = NewPaperRestart,
+    responses((status = 200, description = "The paper ballots, to be counted again", body = Papers))
+)]
+fn restart_count(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewPaperRestart>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        let state = paper::restart_count(ctx, access, &poll, &body.read()?.reason)?;
+        reply::json(200, &Papers::new(ctx, access, &poll, state)?)
+    })
+}

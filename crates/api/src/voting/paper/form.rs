@@ -1,0 +1,106 @@
+//! Printing paper ballots.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::accounts::communities;
+use yepiao_flows::voting::doors::flats::FurtherFlats;
+use yepiao_flows::voting::{paper, polls};
+use yepiao_server::http::reply;
+use yepiao_server::render::print::ballots::{
+    CoverDetails, Header, count_pages, html, html_with_lists,
+};
+use yepiao_server::render::print::frame::Frame;
+use yepiao_server::views::voters::VoterQuery;
+use yepiao_server::{
+    Access, Answer, Body, Code, PathParams, PendingAnswer, PollPath, QueryParams, Router,
+    StaffCall, add_routes,
+};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_layout: Access::poll(Permission::SeePapers).read_only(),
+        print_forms: Access::poll(Permission::HandlePapers).changing_nothing(),
+    });
+}
+
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct FormsQuery {
+    /// Whether to print a signature list before each stairwell's ballots.
+    #[serde(default)]
+    lists: bool,
+}
+
+/// The layout that all paper ballots of a poll share.
+#[derive(Serialize, ToSchema)]
+struct PaperLayout {
+    /// The number of A4 pages of one ballot. They are printed on one side only.
+    pages: usize,
+}
+
+/// Get the number of pages of a paper ballot.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/layout",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The layout", body = PaperLayout))
+)]
+fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let package = paper::load_printed_agenda(ctx, &poll)?;
+        let frame = Frame::for_poll(ctx, &service, &poll)?;
+        reply::json(200, &PaperLayout { pages: count_pages(&Header::new(&frame, &poll), &package) })
+    })
+}
+
+/// Get the paper ballots that were issued and not yet returned, as printable pages.
+///
+/// Each A4 page has a label with the serial and the voter's address. The label is cut off and put
+/// on the envelope. The ballot below it shows only the questions and the area. A signed ballot keeps
+/// its label, and needs no envelope. If an owner asked for a postal ballot and staff have approved
+/// her, a cover sheet with her address comes first. Only the poll's tellers may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/forms",
+    tag = "papers",
+    operation_id = "forms",
+    params(PollPath, FormsQuery),
+    request_body = VoterQuery,
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+async fn print_forms(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    query: QueryParams<FormsQuery>,
+    body: Body<VoterQuery>,
+) -> Answer {
+    let FormsQuery { lists } = query.into_inner();
+    let service = call.shared_service();
+
+    // The page can have postal addresses, so it is never stored for an idempotency key.
+    let page = call.write_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let (package, forms) =
+            paper::list_printable_papers(ctx, access, &poll, &body.read()?.into())?;
+        let frame = Frame::for_poll(ctx, &service, &poll)?;
+        let cover = CoverDetails::new(&service, &communities::get(ctx, access)?, &poll);
+        let header = Header::new(&frame, &poll)
+            .with_cover(cover)
+            .with_boxes(paper::seals::list_names(ctx, &poll)?);
+        let page = if lists {
+            html_with_lists(&header, &package, &forms, &FurtherFlats::load(ctx, &path.poll)?)
+        } else {
+            html(&header, &package, &forms)
+        };
+
+        // This cannot fail, because all serials are short enough for a QR code.
+        Ok(reply::page(&page.ok_or(Code::Internal)?))
+    });
+    Ok(reply::send(page.await?))
+}

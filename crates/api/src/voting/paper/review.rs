@@ -1,0 +1,331 @@
+//! Reviewing rejected and disputed envelopes, and several envelopes from one voter.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::voting::paper::disputes::{self, Dispute, Stage};
+use yepiao_flows::voting::paper::doubles::{self, Double};
+use yepiao_flows::voting::paper::rejections::{self, Rejection, Standing};
+use yepiao_flows::voting::paper::{EnvelopeVerdict, pending};
+use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::{Context, Error, Permission};
+use yepiao_server::http::reply;
+use yepiao_server::state::clock::to_rfc3339;
+use yepiao_server::views::rolls::Address;
+use yepiao_server::{
+    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
+};
+use yepiao_store::ids::AccountId;
+use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
+
+use super::{PaperSerialBody, ReceivedPaperView};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_envelope_review: Access::poll(Permission::EmptyBoxes),
+        look_up_envelope: Access::poll(Permission::EmptyBoxes),
+        reverse_rejection: Access::poll(Permission::EmptyBoxes),
+        choose_envelope: Access::poll(Permission::EmptyBoxes),
+    });
+}
+
+/// The envelopes that need a second look.
+#[derive(Serialize, ToSchema)]
+struct EnvelopeReview {
+    rejected: Vec<RejectedEnvelope>,
+    doubles: Vec<DoubleReturn>,
+    #[schema(required = false)]
+    disputed: Vec<DisputedEnvelope>,
+    /// The envelopes that were scanned after their box had reached its number. The opening waits
+    /// until they are recorded, or until two people confirm the same number again.
+    pending: Vec<FoundEnvelope>,
+}
+
+/// An envelope that was looked up by its serial.
+#[derive(Serialize, ToSchema)]
+struct FoundEnvelope {
+    serial: String,
+    address: Address,
+    /// Missing if the envelope has not been recorded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    fate: Option<PaperStatus>,
+}
+
+impl From<Standing> for FoundEnvelope {
+    fn from(Standing { serial, unit, status }: Standing) -> Self {
+        Self { serial, address: unit.into(), fate: status }
+    }
+}
+
+/// An envelope that counts, although a fault was found after it was recorded.
+#[derive(Serialize, ToSchema)]
+struct DisputedEnvelope {
+    serial: String,
+    address: Address,
+    because: InvalidReason,
+    /// The names of those who found the fault.
+    by: Vec<String>,
+    /// Whether the caller found the fault, and is waiting for somebody else to confirm it.
+    mine: bool,
+    /// The number of the objection that publishes the dispute. Missing until two people agree.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    objection: Option<i64>,
+}
+
+impl DisputedEnvelope {
+    fn load(
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        dispute: Dispute,
+        account: &AccountId,
+    ) -> Result<Option<Self>, Error> {
+        let address = dispute.load_address(ctx, poll)?.into();
+        let (because, by, mine, objection) = match dispute.stage {
+            Stage::Proposed { reason, by } => {
+                (reason, vec![by.name().to_owned()], by.account() == account, None)
+            }
+            Stage::Upheld { reason, by, objection } => (reason, by.into(), false, Some(objection)),
+            Stage::Dropped => return Ok(None),
+        };
+        Ok(Some(Self { serial: dispute.serial, address, because, by, mine, objection }))
+    }
+}
+
+/// An envelope that was recorded as void.
+#[derive(Serialize, ToSchema)]
+struct RejectedEnvelope {
+    serial: String,
+    /// The voter's number on the roll.
+    number: i64,
+    room: String,
+    /// The same flat as `room`, as a structured address.
+    address: Address,
+    because: InvalidReason,
+    /// The name of the person who rejected the envelope.
+    by: String,
+    /// Whether the caller rejected it, and so cannot reverse the rejection.
+    mine: bool,
+    /// False if the envelope is late, or if its voter disowned and replaced it.
+    reversible: bool,
+}
+
+impl RejectedEnvelope {
+    fn new(rejection: Rejection, account: &AccountId) -> Self {
+        Self {
+            serial: rejection.serial,
+            number: rejection.number,
+            room: rejection.unit.to_string(),
+            address: rejection.unit.into(),
+            because: rejection.reason,
+            by: rejection.name,
+            mine: rejection.account == *account,
+            reversible: rejection.is_reversible,
+        }
+    }
+}
+
+/// A voter in whose name several valid envelopes came back.
+#[derive(Serialize, ToSchema)]
+struct DoubleReturn {
+    /// The voter's number on the roll.
+    number: i64,
+    room: String,
+    /// The same flat as `room`, as a structured address.
+    address: Address,
+    envelopes: Vec<DoubleEnvelope>,
+    /// The two people who decided which envelope counts. Empty until they have done so.
+    settled_by: Vec<String>,
+    /// Whether two people still have to choose. They need not if a replacement has won.
+    #[schema(required = false)]
+    unsettled: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    proposal: Option<EnvelopeChoice>,
+}
+
+/// One of a voter's valid envelopes.
+#[derive(Serialize, ToSchema)]
+struct DoubleEnvelope {
+    serial: String,
+    /// The name of the teller who issued the ballot.
+    issued_by: String,
+    issued_at: Rfc3339,
+    /// Whether it was issued after another of these envelopes.
+    replacement: bool,
+    /// Whether this is the envelope that currently counts.
+    counts: bool,
+}
+
+/// A choice of envelope that is waiting for a second person.
+#[derive(Serialize, ToSchema)]
+struct EnvelopeChoice {
+    serial: String,
+    /// The name of the person who chose it.
+    by: String,
+    /// Whether the caller chose it.
+    mine: bool,
+}
+
+impl DoubleReturn {
+    fn load(
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        double: Double,
+        account: &AccountId,
+    ) -> Result<Self, Error> {
+        let unit = double.load_address(ctx, poll)?;
+        let unsettled = double.is_unsettled();
+        let envelopes = double.list_contenders(ctx)?.into_iter().map(|contender| DoubleEnvelope {
+            serial: contender.serial,
+            issued_by: contender.issuer,
+            issued_at: to_rfc3339(contender.issued_at),
+            replacement: contender.is_replacement,
+            counts: contender.is_counted,
+        });
+        let proposal = double.proposal.map(|choice| EnvelopeChoice {
+            serial: choice.serial,
+            by: choice.by.name().to_owned(),
+            mine: choice.by.account() == account,
+        });
+
+        Ok(Self {
+            number: double.number,
+            room: unit.to_string(),
+            address: unit.into(),
+            envelopes: envelopes.collect(),
+            settled_by: double.settled_by.map_or_default(Vec::from),
+            unsettled,
+            proposal,
+        })
+    }
+}
+
+/// An envelope with its new verdict. For a rejected envelope, that must be `sound`, `by_voter` or
+/// `by_agent`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewReversal {
+    #[schema(max_length = 64, example = "K7P4-92XD")]
+    serial: String,
+    envelope: EnvelopeVerdict,
+}
+
+/// Show the rejected and disputed envelopes, and the voters with several valid ones.
+///
+/// The poll's tellers and the chair may do this. The lists are empty once the log is closed.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/review",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The envelopes, by voter", body = EnvelopeReview))
+)]
+fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let account = &access.caller().account;
+
+        let pending =
+            pending::list(ctx, access, &poll)?.into_iter().map(FoundEnvelope::from).collect();
+        let mut review = EnvelopeReview {
+            rejected: Vec::new(),
+            doubles: Vec::new(),
+            disputed: Vec::new(),
+            pending,
+        };
+        for rejection in rejections::list(ctx, access, &poll)? {
+            review.rejected.push(RejectedEnvelope::new(rejection, account));
+        }
+        for double in doubles::list(ctx, access, &poll)? {
+            review.doubles.push(DoubleReturn::load(ctx, &poll, double, account)?);
+        }
+        for dispute in disputes::list(ctx, access, &poll)? {
+            review.disputed.extend(DisputedEnvelope::load(ctx, &poll, dispute, account)?);
+        }
+        reply::json(200, &review)
+    })
+}
+
+/// Look up an envelope's flat and verdict, for example after its scan was refused.
+///
+/// The poll's tellers and the chair may do this. Nothing is recorded.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/look-up",
+    tag = "papers",
+    params(PollPath),
+    request_body = PaperSerialBody,
+    responses((status = 200, description = "The envelope", body = FoundEnvelope))
+)]
+fn look_up_envelope(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PaperSerialBody>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let standing = rejections::look_up(ctx, access, &poll, &body.read()?.serial)?;
+        reply::json(200, &FoundEnvelope::from(standing))
+    })
+}
+
+/// Accept an envelope that somebody else rejected, or dispute one that was accepted.
+///
+/// The poll's tellers and the chair may do this until the log closes. The result names whoever
+/// reversed a rejection.
+///
+/// A valid envelope is disputed once two people have sent the same fault. It still counts, but an
+/// upheld objection is published, which the result discloses. Before the second person agrees,
+/// `sound` drops the first one's finding.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/reversals",
+    tag = "papers",
+    params(PollPath),
+    request_body = NewReversal,
+    responses((
+        status = 200,
+        description = "What to do with the envelope",
+        body = ReceivedPaperView
+    ))
+)]
+fn reverse_rejection(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewReversal>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        let NewReversal { serial, envelope } = body.read()?;
+        let received = rejections::reverse(ctx, access, &poll, &serial, envelope)?;
+        reply::json(200, &ReceivedPaperView::from(received))
+    })
+}
+
+/// Choose which of a voter's envelopes counts.
+///
+/// The choice takes effect when two people have sent the same serial. The poll's tellers and the
+/// chair may do this until the log closes, except for whoever issued the replacement.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/settlements",
+    tag = "papers",
+    params(PollPath),
+    request_body = PaperSerialBody,
+    responses((status = 204, description = "Recorded"))
+)]
+fn choose_envelope(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PaperSerialBody>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        doubles::choose(ctx, access, &poll, &body.read()?.serial)?;
+        Ok(reply::no_content())
+    })
+}

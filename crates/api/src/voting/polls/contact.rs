@@ -1,0 +1,42 @@
+//! The contact person whom owners can ask for help during a poll.
+
+use yepiao_flows::accounts::roles::Permission;
+use yepiao_flows::voting::polls;
+use yepiao_server::views::polls::{Poll, PollContact, poll_reply};
+use yepiao_server::{
+    Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
+};
+
+use crate::voting::polls::lock_for_update;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        set_contact: Access::community(Permission::Prepare),
+    });
+}
+
+/// Set the contact person whom owners can ask for help.
+///
+/// Web pages show the change at once, but slips only if they are printed afterwards. Only the chair
+/// and members may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/contact",
+    tag = "polls",
+    operation_id = "set",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = PollContact,
+    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
+)]
+fn set_contact(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PollContact>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::set_contact(ctx, access, &mut poll, body.read()?.into())?;
+        poll_reply(200, &poll)
+    })
+}

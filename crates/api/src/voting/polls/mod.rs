@@ -1,0 +1,386 @@
+//! Staff routes for polls (表决): editing the questions and changing the state.
+
+mod contact;
+mod next_vote;
+mod objections;
+mod own_objections;
+mod preview;
+mod public;
+mod reasons;
+mod restart;
+mod revote;
+mod rules;
+mod staff;
+mod steps;
+mod tie_lot;
+mod timeline;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::ballot_kind::BallotKind;
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::meaning::PollMeaning;
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::{AgendaMatter, ChoiceItem};
+use yepiao_flows::accounts::access::CommunityAccess;
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Context, Permission};
+use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::reply;
+use yepiao_server::views::agenda::{Annex, NewOffer, ScopePart, convert_all};
+use yepiao_server::views::meaning::ItemMeaning;
+use yepiao_server::views::polls::{ElectionScope, Poll, poll_reply};
+use yepiao_server::{
+    Access, Code, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams,
+    Result, Router, StaffCall, add_routes, parse_cursor_key,
+};
+use yepiao_store::Timestamp;
+use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::NamedListId;
+
+/// A poll's texts and questions.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = AboutPoll)]
+struct PollBody {
+    /// The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
+    /// its convener. A new poll gets `owners_committee` during a committee's term,
+    /// `residents_committee` after it, and `preparatory_group` if there has been none. A poll
+    /// created with `…/next` uses the suggested convener.
+    #[serde(default)]
+    convener: Option<Convener>,
+    /// The poll's title, as printed on the ballot.
+    #[schema(min_length = 1, max_length = 200, example = "湖光小区首次业主大会")]
+    title: String,
+    /// The poll's description. It can be empty.
+    #[serde(default)]
+    #[schema(max_length = 200_000)]
+    text: String,
+    /// The questions, in the order of the ballot.
+    #[schema(max_items = 50)]
+    items: Vec<NewItem>,
+    /// The buildings and stairwells to limit the vote to. Omit this if the whole community votes.
+    #[serde(default, rename = "extent")]
+    scope: Vec<ScopePart>,
+    /// The attachments that apply to the whole poll.
+    #[serde(default)]
+    annexes: Vec<Annex>,
+    /// The id of the submitted petition that this poll responds to. The suggested dates then take
+    /// the petition's deadline into account. If omitted, the current value is kept.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    petition: Option<NamedListId>,
+    /// Whether this is the community's first meeting, whose notices cite additional local articles.
+    /// If omitted, a poll keeps its value. A new poll is a first meeting if the community has never
+    /// had a committee, and either the preparatory group convenes it or no other poll is public.
+    first_meeting: Option<bool>,
+    /// The number that you appended to make the title unique, as in `（第2次）`, or 1 if you did not
+    /// append one. When the poll is repeated, only this number is replaced. If omitted, the current
+    /// value is kept. If it was never set, any suffix of this form is replaced.
+    title_number: Option<u32>,
+    /// Whether owners vote only on paper. Requests for slips and voting sessions then fail with
+    /// `paper_only`. This cannot be changed once the roll is published. If omitted, the current
+    /// value is kept. A new poll uses only paper if its ballots are signed by default, if local law
+    /// prescribes the official platform, or if the service has no public address.
+    paper_only: Option<bool>,
+    /// Whether paper ballots are `secret`, or `signed` (记名) on the same sheet as the marks. Signed
+    /// ballots need `paper_only`, and turning that off makes them secret again. This cannot be
+    /// changed once the roll is published. If omitted, the current value is kept. A new poll has
+    /// signed ballots if local law asks for them, and `…/next` keeps those of the earlier poll.
+    ballot: Option<BallotKind>,
+}
+
+/// A question.
+#[derive(Deserialize, ToSchema)]
+#[serde(tag = "type", rename_all = "snake_case", deny_unknown_fields)]
+enum NewItem {
+    /// The election of a committee. A poll has at most one.
+    Committee {
+        /// The question as printed on the ballot.
+        #[schema(min_length = 1, max_length = 200)]
+        title: String,
+        /// The full text of the question. It can be empty.
+        #[serde(default)]
+        #[schema(max_length = 200_000)]
+        text: String,
+        /// Whether all seats are elected or only vacant ones.
+        scope: ElectionScope,
+        /// Number of seats, within the rule set's limits.
+        #[schema(minimum = 1)]
+        seats: u16,
+        /// Maximum number of alternates (候补).
+        #[serde(default)]
+        alternates: u16,
+    },
+    /// A proposal. Voters can vote for it (同意), vote against it (反对) or abstain (弃权).
+    Matter {
+        /// The legal category under article 278 of the Civil Code (民法典), which determines the
+        /// required majority.
+        subject: Subject,
+        /// The question as printed on the ballot.
+        #[schema(min_length = 1, max_length = 200)]
+        title: String,
+        /// The full text of the question. It can be empty.
+        #[serde(default)]
+        #[schema(max_length = 200_000)]
+        text: String,
+        /// The proposal's total cost to the owners, in fen.
+        #[schema(minimum = 1)]
+        amount: Option<u64>,
+        #[serde(default)]
+        annexes: Vec<Annex>,
+        /// If omitted, the current value is kept as long as the item's title and attachments are
+        /// unchanged.
+        #[serde(default)]
+        meaning: ItemMeaning,
+    },
+    /// A choice between several options. Voters can pick one, reject them all (都不同意) or abstain
+    /// (弃权).
+    Choice {
+        /// The legal category under article 278 of the Civil Code (民法典), which determines the
+        /// required majority.
+        subject: Subject,
+        /// The question as printed on the ballot.
+        #[schema(min_length = 1, max_length = 200)]
+        title: String,
+        /// The full text of the question. It can be empty.
+        #[serde(default)]
+        #[schema(max_length = 200_000)]
+        text: String,
+        /// The headings under which the options are compared, such as price, services and term.
+        #[serde(default)]
+        #[schema(max_items = 8)]
+        columns: Vec<String>,
+        /// The options. At least two are needed to announce the meeting, at which point their order
+        /// on the ballot is drawn at random.
+        #[schema(max_items = 9)]
+        offers: Vec<NewOffer>,
+        #[serde(default)]
+        annexes: Vec<Annex>,
+        /// If omitted, the current value is kept as long as the item's title and attachments are
+        /// unchanged.
+        #[serde(default)]
+        meaning: ItemMeaning,
+    },
+}
+
+impl NewItem {
+    fn meaning(&self) -> ItemMeaning {
+        match self {
+            Self::Matter { meaning, .. } | Self::Choice { meaning, .. } => *meaning,
+            Self::Committee { .. } => ItemMeaning::default(),
+        }
+    }
+}
+
+impl From<NewItem> for polls::NewItem {
+    fn from(item: NewItem) -> Self {
+        match item {
+            NewItem::Committee { title, text, scope, seats, alternates } => {
+                Self::Committee { title, text, scope: scope.into(), seats, alternates }
+            }
+            NewItem::Matter { subject, title, text, amount, annexes, .. } => {
+                Self::Matter(AgendaMatter {
+                    subject,
+                    title,
+                    text,
+                    amount,
+                    annexes: convert_all(annexes),
+                })
+            }
+            NewItem::Choice { subject, title, text, columns, offers, annexes, .. } => {
+                let offers = convert_all(offers);
+                let annexes = convert_all(annexes);
+                Self::Choice(ChoiceItem { subject, title, text, annexes, columns, offers })
+            }
+        }
+    }
+}
+
+impl From<PollBody> for polls::PollContent {
+    fn from(body: PollBody) -> Self {
+        let meaning = PollMeaning {
+            is_first_meeting: body.first_meeting,
+            title_number: body.title_number,
+            is_paper_only: body.paper_only,
+            ballot: body.ballot,
+            items: convert_all(body.items.iter().map(NewItem::meaning)),
+            ..PollMeaning::default()
+        };
+
+        let PollBody { convener, title, text, items, scope, annexes, petition, .. } = body;
+        let items = convert_all(items);
+        let scope = convert_all(scope);
+        let annexes = convert_all(annexes);
+        Self { convener, title, text, items, meaning, scope, annexes, petition }
+    }
+}
+
+/// An entry in the list of polls.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PollInList)]
+struct PollListItem {
+    id: String,
+    /// The title, followed by the poll's scope if it covers only part of the community.
+    title: String,
+    /// The poll's state.
+    state: Phase,
+    /// Whether the voting period passed without voting being opened. The state stays `announced`
+    /// until the poll is cancelled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    never_began: bool,
+    /// Whether the count has left every question undecided.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_polls: Access::community(Permission::See).read_only(),
+        create_poll: Access::community(Permission::Prepare),
+        show_poll: Access::community(Permission::See).read_only(),
+        update_poll: Access::community(Permission::Prepare),
+    });
+    steps::routes(router);
+    revote::routes(router);
+    restart::routes(router);
+    next_vote::routes(router);
+    tie_lot::routes(router);
+    timeline::routes(router);
+    preview::routes(router);
+    rules::routes(router);
+    contact::routes(router);
+    staff::routes(router);
+    objections::routes(router);
+    own_objections::routes(router);
+    public::routes(router);
+}
+
+/// Locks the poll for an update. Fails if the request's version is out of date.
+fn lock_for_update(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    path: &PollPath,
+    version: Result<i64, Code>,
+) -> Result<polls::LockedPoll> {
+    polls::load(ctx, access, &path.poll)?;
+    Ok(polls::lock_at_version(ctx, access, &path.poll, version?)?)
+}
+
+/// Parses the pagination cursor: the creation time and id of the last poll on the previous page.
+fn parse_cursor(page: &PageQuery) -> Result<(Timestamp, String), Code> {
+    let [at, id] = page.after_key()?;
+    let at = Timestamp::from_millis(parse_cursor_key(&at, 0)?);
+    Ok((at, id))
+}
+
+fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: Timestamp) -> Page<PollListItem> {
+    let key =
+        |poll: &polls::Poll| [poll.row.created_at.as_millis().to_string(), poll.row.id.to_string()];
+    Page::new(items, limit, key, |poll| PollListItem {
+        title: poll.title_with_scope(),
+        never_began: poll.has_lapsed(now),
+        decided_nothing: poll.has_decided_nothing(),
+        id: poll.row.id.into(),
+        state: poll.row.state,
+    })
+}
+
+/// List a community's polls.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls",
+    tag = "polls",
+    operation_id = "list",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<PollListItem>)
+    ))
+)]
+fn list_polls(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let limit = page.fetch_limit()?;
+        let (at, id) = parse_cursor(&page)?;
+        reply::json(
+            200,
+            &to_poll_page(
+                polls::page(ctx, access, TimeCursor { at, id: &id }, limit)?,
+                limit,
+                ctx.now,
+            ),
+        )
+    })
+}
+
+/// Create a poll.
+///
+/// The poll uses the community's rule set and saved overrides. Only the chair and members may do
+/// this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls",
+    tag = "polls",
+    operation_id = "begin",
+    params(CommunityPath),
+    request_body = PollBody,
+    responses((
+        status = 201,
+        description = "A draft",
+        body = Poll,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn create_poll(
+    call: StaffCall,
+    path: PathParams<CommunityPath>,
+    body: Body<PollBody, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::create(ctx, access, body.read()?.into(), None)?;
+        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
+        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+    })
+}
+
+/// Get a poll.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}",
+    tag = "polls",
+    operation_id = "show",
+    params(PollPath),
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn show_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| poll_reply(200, &polls::load(ctx, access, &path.poll)?))
+}
+
+/// Change a poll's texts and questions.
+///
+/// This is possible until the meeting is announced. Only the chair and members may do this.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}",
+    tag = "polls",
+    operation_id = "change",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = PollBody,
+    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
+)]
+fn update_poll(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PollBody, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::update(ctx, access, &mut poll, body.read()?.into())?;
+        poll_reply(200, &poll)
+    })
+}

@@ -1,0 +1,186 @@
+//! Creating a poll with the settings of an earlier one.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_assembly::convener::Convener;
+use yepiao_flows::accounts::access::{self, CommunityAccess};
+use yepiao_flows::accounts::roles::Role;
+use yepiao_flows::voting::{next_vote, polls};
+use yepiao_flows::{Context, Permission};
+use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_server::http::reply;
+use yepiao_server::views::polls::{Poll, PollContact, poll_reply};
+use yepiao_server::{
+    Access, PathParams, PendingAnswer, PollPath, Result, Router, StaffCall, add_routes,
+};
+
+use crate::voting::polls::PollBody;
+use crate::voting::polls::rules::CommunityRules;
+
+/// The settings that a new poll inherits from an earlier one.
+#[derive(Serialize, ToSchema)]
+struct Handover {
+    /// The title of the earlier poll.
+    title: String,
+    /// The suggested convener. This is the owners' committee while it is in office, the residents'
+    /// committee once that term has ended, and otherwise the earlier poll's convener.
+    convener: Convener,
+    /// Missing if the community has no roll.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    roll: Option<HandoverRoll>,
+    rules: CommunityRules,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    contact: Option<PollContact>,
+    /// Where notices are posted.
+    notice_places: Vec<String>,
+    /// The tellers and canvassers who are appointed again. Empty unless the caller is a chair.
+    staff: Vec<HandoverStaff>,
+    /// The suggested trustees. They still have to be appointed again and generate new keys.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    trustees: Option<HandoverTrustees>,
+    /// Whether the earlier poll's personal data has been erased, including its contact, notices and
+    /// appointments.
+    erased: bool,
+}
+
+/// The community's newest roll, compared with that of the earlier poll.
+#[derive(Serialize, ToSchema)]
+struct HandoverRoll {
+    /// The id of the newest version.
+    version: String,
+    /// The id of the version that the earlier poll used. Missing if it published none, or if that
+    /// version was erased.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    since: Option<String>,
+    /// The number of units that differ between the two versions.
+    /// `…/roll/versions/{version}/changes?since=` lists them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    changed_units: Option<usize>,
+}
+
+/// A teller or canvasser.
+#[derive(Serialize, ToSchema)]
+struct HandoverStaff {
+    account: String,
+    name: String,
+    role: Role,
+}
+
+/// The trustees of the earlier poll.
+#[derive(Serialize, ToSchema)]
+struct HandoverTrustees {
+    names: Vec<String>,
+    /// The number of trustees who were needed for the count.
+    needed: usize,
+}
+
+impl Handover {
+    fn new(last: &polls::Poll, handover: next_vote::Handover) -> Result<Self> {
+        let next_vote::Handover {
+            convener,
+            roll,
+            rules,
+            notice_places,
+            staff,
+            trustees,
+            is_erased,
+        } = handover;
+
+        let to_roll = |roll: next_vote::CurrentRoll| {
+            let (since, changed_units) = roll.changed_since.unzip();
+            HandoverRoll {
+                version: roll.version.into(),
+                since: since.map(String::from),
+                changed_units,
+            }
+        };
+        let to_staff = |next_vote::StaffMember { account, name, role }| HandoverStaff {
+            account: account.into(),
+            name,
+            role,
+        };
+
+        Ok(Self {
+            title: last.row.title.clone(),
+            convener,
+            roll: roll.map(to_roll),
+            rules: CommunityRules::new(&last.row.community_id, rules)?,
+            contact: last.contact.as_ref().map(PollContact::from),
+            notice_places,
+            staff: staff.into_iter().map(to_staff).collect(),
+            trustees: trustees.map(|next_vote::TrusteeProposal { names, needed }| {
+                HandoverTrustees { names, needed }
+            }),
+            erased: is_erased,
+        })
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_handover: Access::community(Permission::Prepare).read_only(),
+        begin_next_vote: Access::community(Permission::Prepare),
+    });
+}
+
+/// Loads the earlier poll even if its personal data were erased.
+fn load_last_poll(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    path: &PollPath,
+) -> Result<polls::Poll> {
+    let reader = access::authorize(ctx, access.caller(), &path.community, Permission::See)?;
+    Ok(polls::load(ctx, &reader, &path.poll)?)
+}
+
+/// Get the settings that a new poll would inherit from this one.
+///
+/// Only the chair and members may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/next",
+    tag = "polls",
+    params(PollPath),
+    responses((status = 200, description = "The inherited settings", body = Handover))
+)]
+fn show_handover(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let last = load_last_poll(ctx, access, &path)?;
+        reply::json(200, &Handover::new(&last, next_vote::load_handover(ctx, access, &last)?)?)
+    })
+}
+
+/// Create a poll with the same settings as this one.
+///
+/// The earlier poll may be in any state and does not change. Only the chair and members may do
+/// this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/next",
+    tag = "polls",
+    params(PollPath),
+    request_body = PollBody,
+    responses((
+        status = 201,
+        description = "A draft",
+        body = Poll,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn begin_next_vote(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PollBody, LARGE_BODY_LIMIT>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let last = load_last_poll(ctx, access, &path)?;
+        let poll = next_vote::begin(ctx, access, &last, body.read()?.into())?;
+        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
+        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+    })
+}

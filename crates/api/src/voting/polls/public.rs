@@ -1,0 +1,357 @@
+//! Public routes for polls. They need no account, and do not reveal who is on the roll.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_assembly::course::Phase;
+use yepiao_election::roll::Change;
+use yepiao_flows::upkeep::retention;
+use yepiao_flows::voting::casting::requests;
+use yepiao_flows::voting::check_offer;
+use yepiao_flows::voting::late_owners;
+use yepiao_flows::voting::opening::voters;
+use yepiao_flows::voting::{log, polls, repeat};
+use yepiao_server::http::reply;
+use yepiao_server::views::polls::PublicPoll;
+use yepiao_server::views::rolls::{
+    OfficialTotals, RollChange, RollVoter, VotersFilter, VotersQuery, Weights,
+};
+use yepiao_server::{
+    Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, Public, PublicPollPath,
+    QueryParams, Rfc3339, Router, SearchQuery, add_routes, parse_cursor_key, to_rfc3339,
+};
+use yepiao_store::Timestamp;
+use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::voting::poll;
+
+use crate::voting::polls::{PollListItem, parse_cursor, steps, to_poll_page};
+
+/// An entry in the list of public polls across all communities.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PublicPollInList)]
+struct PublicPollListItem {
+    id: String,
+    title: String,
+    /// The poll's state.
+    state: Phase,
+    community_name: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_all_polls: Public,
+        list_polls: Public,
+        show_poll: Public,
+        list_steps: Public,
+        download_package: Public,
+        list_voters: Public,
+        list_corrections: Public,
+    });
+}
+
+/// List the public polls of all communities.
+///
+/// `q` searches community names and poll titles.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls",
+    tag = "public",
+    operation_id = "list_polls",
+    params(SearchQuery),
+    responses((
+        status = 200,
+        description = "A page, newest first",
+        body = inline(Page<PublicPollListItem>)
+    ))
+)]
+fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let page = query.page();
+        let limit = page.fetch_limit()?;
+        let [at, id] = page.after_key()?;
+        let at = Timestamp::from_millis(parse_cursor_key(&at, i64::MAX)?);
+
+        let rows = polls::list_all_public_polls(
+            ctx,
+            query.q.as_deref(),
+            TimeCursor { at, id: &id },
+            limit,
+        )?;
+        let to_item = |row: poll::PublicPoll| PublicPollListItem {
+            id: row.id.into(),
+            title: row.title,
+            state: row.state,
+            community_name: row.community,
+        };
+        let page = Page::new(
+            rows,
+            limit,
+            |row| [row.created_at.as_millis().to_string(), row.id.to_string()],
+            to_item,
+        );
+        Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
+    })
+}
+
+/// List a community's public polls.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/communities/{community}/polls",
+    tag = "public",
+    operation_id = "list",
+    params(CommunityPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<PollListItem>)
+    ))
+)]
+fn list_polls(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let limit = page.fetch_limit()?;
+        let (at, id) = parse_cursor(&page)?;
+        let public_polls =
+            polls::public_page(ctx, &path.community, TimeCursor { at, id: &id }, limit)?;
+        Ok(reply::with_one_minute_cache(reply::json(
+            200,
+            &to_poll_page(public_polls, limit, ctx.now),
+        )?))
+    })
+}
+
+/// Get a public poll.
+///
+/// Returns its questions, rules and state, and any legal periods that were not observed.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}",
+    tag = "public",
+    operation_id = "show",
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "The poll",
+        body = PublicPoll,
+        headers(("ETag" = String))
+    ))
+)]
+fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+    call.look_up(move |ctx| {
+        let (mut poll, community) = polls::load_public(ctx, &path.poll)?;
+        if polls::hides_candidate_details(ctx, &poll)? {
+            poll.strip_candidate_details()?;
+        }
+
+        let audience = retention::record::audience(ctx, &poll)?;
+        let public_until =
+            polls::retention_deadlines(ctx, &poll)?.map(|deadlines| deadlines.record_until);
+        let losses = log::losses(ctx, &poll.row.id)?;
+        let lost_receipt_count = log::lost_receipts::count(ctx, &poll.row.id)?;
+        let restorations = log::list_restores(ctx, &poll.row.id)?;
+
+        let view =
+            PublicPoll::new(&poll, &community, &losses, lost_receipt_count, audience, public_until)
+                .with_restorations(&restorations);
+        let view = view.with_nomination_end(polls::find_nomination_end(ctx, &poll)?);
+        let view = view.with_offer(requests::find_offer(ctx, &poll)?);
+        let view =
+            view.with_delay(&poll, ctx.now).with_repeat(repeat::find_public_repeat(ctx, &poll)?);
+        let approvals = late_owners::list_disclosures(ctx, &poll)?;
+        let view = view.with_late_owners(approvals.into_iter().map(Into::into).collect());
+        let view = view.with_identity_checks(check_offer::count_checks(ctx, &poll)?);
+        let view = view.with_roll_corrected(polls::has_public_corrections(ctx, &poll)?);
+        let view = view.with_changed_phones(voters::count_changed_phones(ctx, &poll.row.id)?);
+        Ok(reply::with_one_minute_cache(reply::json(200, &view)?))
+    })
+}
+
+/// List the steps that a poll has taken, with the reasons given.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/steps",
+    tag = "public",
+    operation_id = "steps_taken",
+    params(PublicPollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, oldest first",
+        body = inline(Page<steps::StepView>)
+    ))
+)]
+fn list_steps(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let (poll, _) = polls::load_public(ctx, &path.poll)?;
+        let limit = page.fetch_limit()?;
+        let after = steps::parse_cursor(&page)?;
+        let step_rows = polls::list_steps(ctx, &poll, after, limit)?;
+        Ok(reply::with_one_minute_cache(reply::json(200, &steps::to_step_page(step_rows, limit))?))
+    })
+}
+
+/// Download the exact bytes of `package.json`.
+///
+/// It contains the questions and the candidates in ballot order. Its SHA-256 is printed on the
+/// notice.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/package.json",
+    tag = "public",
+    operation_id = "package",
+    params(PublicPollPath),
+    responses((
+        status = 200,
+        description = "Canonical JSON",
+        body = Object,
+        headers(("ETag" = String))
+    ))
+)]
+fn download_package(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let (poll, _) = polls::load_public(ctx, &path.poll)?;
+        polls::check_candidates_public(ctx, &poll)?;
+        Ok(reply::with_one_minute_cache(reply::raw(
+            polls::load_announced_package(ctx, &poll)?.package,
+        )))
+    })
+}
+
+/// The published roll (名册公示).
+#[derive(Serialize, ToSchema)]
+#[schema(as = RollHanging)]
+struct PublicRoll {
+    published_at: Rfc3339,
+    /// When the publication ends. Missing if the rule set has no holiday calendar for that year.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    until: Option<Rfc3339>,
+    /// SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll
+    /// object still has the digest of the list as it was first published.
+    masked_digest: String,
+    /// Whether the area of parking spaces is counted. Totals are given both with and without them.
+    /// Areas are in 0.01 m².
+    parking_counts: bool,
+    with_parking: Weights,
+    without_parking: Weights,
+    /// What the whole community's roll had to match. Present if it began with registrations, unless
+    /// the figures were replaced by ones that this poll's roll does not match.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    official_totals: Option<OfficialTotals>,
+    /// The voters, in the order of the roll.
+    voters: Page<RollVoter>,
+}
+
+/// List the voters on the published roll with address, area and masked name.
+///
+/// Corrections of individual units appear immediately and are marked. Returns `410` after the
+/// publication period.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/roll",
+    tag = "public",
+    operation_id = "roll",
+    params(PublicPollPath, VotersQuery),
+    responses((status = 200, description = "A page", body = PublicRoll, headers(("ETag" = String))))
+)]
+fn list_voters(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<VotersQuery>,
+) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let VotersFilter { limit, after_number: after, unit } = query.parse()?;
+        let (poll, _, roll) = polls::load_public_roll(ctx, &path.poll)?;
+        if let Some(unit) = &unit {
+            polls::check_in_scope(ctx, &poll, unit)?;
+        }
+
+        let published_at = to_rfc3339(roll.published_at);
+        let until = roll.until.map(to_rfc3339);
+        let totals = roll.list.totals();
+        let records = roll.list.page(unit.as_ref(), after, usize::try_from(limit).unwrap_or(0));
+        let view = PublicRoll {
+            published_at,
+            until,
+            masked_digest: roll.digest,
+            parking_counts: totals.parking_counts,
+            with_parking: totals.with_parking.into(),
+            without_parking: totals.without_parking.into(),
+            official_totals: polls::find_official_totals(ctx, &poll)?.map(Into::into),
+            voters: Page::new(
+                records,
+                limit,
+                |voter| [voter.number.to_string()],
+                |voter| RollVoter::with_corrections(voter, roll.list.corrections()),
+            ),
+        };
+
+        // Forbid indexing. The roll is public for a limited time, and a search engine would keep it
+        // for longer.
+        let response = reply::with_header(
+            reply::json(200, &view)?,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        );
+        Ok(reply::with_one_minute_cache(response))
+    })
+}
+
+/// The corrections of a published roll.
+#[derive(Serialize, ToSchema)]
+struct RollCorrections {
+    /// The total people and area after the corrections. Missing if there are no corrections.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    total: Option<Weights>,
+    #[serde(flatten)]
+    page: Page<RollChange>,
+}
+
+/// List the units that were added, corrected or removed since the roll was published.
+///
+/// This list stays public after the roll's publication period. Returns `410` once voting has ended.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/roll/corrections",
+    tag = "public",
+    operation_id = "roll_corrections",
+    params(PublicPollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, by building, stairwell and room",
+        body = RollCorrections,
+        headers(("ETag" = String))
+    ))
+)]
+fn list_corrections(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+        let offset: usize = parse_cursor_key(&after, 0)?;
+
+        let list = polls::load_public_corrections(ctx, &path.poll)?;
+        let total = list.as_ref().map(|list| Weights::from(list.entitled()));
+        let corrections = list.iter().flat_map(|list| list.corrections()).enumerate();
+        let rows = corrections.skip(offset).take(usize::try_from(limit).unwrap_or(0)).collect();
+        let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];
+        let page = Page::new(rows, limit, key, |(_, change)| RollChange::from(change.clone()));
+
+        let response = reply::json(200, &RollCorrections { total, page })?;
+        Ok(reply::with_one_minute_cache(reply::with_header(
+            response,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        )))
+    })
+}

@@ -1,0 +1,49 @@
+//! Creates a new poll from one that was cancelled, or has left questions undecided.
+
+use yepiao_flows::Permission;
+use yepiao_flows::voting::{polls, restart};
+use yepiao_server::http::reply;
+use yepiao_server::views::polls::{Poll, poll_reply};
+use yepiao_server::{
+    Access, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
+};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        restart_poll: Access::community(Permission::Conduct),
+    });
+}
+
+/// Restart a cancelled poll, or hold a new vote on undecided questions.
+///
+/// Creates a draft with the same texts, questions, rules and contact, and all nominations that were
+/// neither rejected nor withdrawn. The community's roll is published again, and all periods
+/// restart. If owners have already seen the title, a number is appended to it. A re-vote starts
+/// again with all of the tied candidates. Only the chair may do this.
+///
+/// If the result has been published, the draft contains only the undecided questions. It always
+/// gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
+/// `can_repeat` field tells you whether there are undecided questions that no later poll covers.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
+    tag = "polls",
+    operation_id = "begin_again",
+    params(PollPath),
+    responses((
+        status = 201,
+        description = "A draft",
+        body = Poll,
+        headers(("Location" = String), ("ETag" = String))
+    ))
+)]
+fn restart_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let last = polls::lock(ctx, access, &path.poll)?;
+
+        let poll = restart::restart(ctx, access, &last)?;
+        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
+        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+    })
+}

@@ -1,0 +1,58 @@
+//! Re-votes (再次表决) after a tie, and run-offs (第二轮表决) after an undecided choice.
+
+use yepiao_flows::Permission;
+use yepiao_flows::voting::{polls, ties};
+use yepiao_server::views::polls::{Poll, poll_reply};
+use yepiao_server::{
+    Access, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
+};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        create_revote: Access::community(Permission::Conduct),
+        create_run_off: Access::community(Permission::Conduct),
+    });
+}
+
+/// Create a re-vote between tied candidates.
+///
+/// This is possible once a result with a tie for seats is published, if the rule set allows
+/// re-votes. The re-vote starts as a draft and follows the usual steps, but nobody else can be
+/// nominated. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/revote",
+    tag = "polls",
+    operation_id = "begin_revote",
+    params(PollPath),
+    responses((status = 201, description = "Started", body = Poll, headers(("ETag" = String))))
+)]
+fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let tied_poll = polls::lock(ctx, access, &path.poll)?;
+        poll_reply(201, &ties::create_revote(ctx, access, &tied_poll)?)
+    })
+}
+
+/// Create a run-off between the leading options.
+///
+/// This is possible once a published result includes a choice that ended with `no_decision`. The
+/// run-off starts as a draft with the options listed in the certificate's `run_off` field, which
+/// cannot be changed. It follows the usual steps, but cannot lead to another run-off. Only the
+/// chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/run-off",
+    tag = "polls",
+    operation_id = "create_run_off",
+    params(PollPath),
+    responses((status = 201, description = "A draft", body = Poll, headers(("ETag" = String))))
+)]
+fn create_run_off(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        polls::load(ctx, access, &path.poll)?;
+        let first_round = polls::lock(ctx, access, &path.poll)?;
+        poll_reply(201, &ties::create_run_off(ctx, access, &first_round)?)
+    })
+}

@@ -1,0 +1,131 @@
+//! Tellers and canvassers of one poll.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::Permission;
+use yepiao_flows::voting::polls;
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath,
+    QueryParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+};
+use yepiao_store::accounts::membership::Role;
+use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, PollId};
+use yepiao_store::voting::poll_staff::Appointment;
+
+/// Path parameters of an account's role in a poll.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct StaffRolePath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The account's id.
+    #[param(value_type = String)]
+    account: AccountId,
+    /// `teller` or `canvasser`.
+    role: String,
+}
+
+/// A teller or canvasser of a poll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PollServing)]
+struct PollStaffMember {
+    /// The account's id.
+    account: String,
+    name: String,
+    role: Role,
+    /// The account that made the appointment.
+    named_by: String,
+    named_at: Rfc3339,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_staff: Access::community(Permission::SeeStaff).read_only(),
+        appoint_member: Access::community(Permission::Conduct),
+        dismiss_member: Access::community(Permission::Conduct),
+    });
+}
+
+/// List the tellers (监票人、计票人) and canvassers (三长) of a poll.
+///
+/// Canvassers may not use this endpoint.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/staff",
+    tag = "polls",
+    operation_id = "serving",
+    params(PollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, ordered by account and role",
+        body = inline(Page<PollStaffMember>)
+    ))
+)]
+fn list_staff(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+
+        let limit = page.fetch_limit()?;
+        let [account, role] = page.after_key()?;
+        let records =
+            polls::list_staff(ctx, &poll, StaffCursor { account: &account, role: &role }, limit)?;
+
+        let key = |(row, _): &(Appointment, String)| {
+            [row.account_id.to_string(), row.role.as_str().to_owned()]
+        };
+        let to_item = |(row, name): (Appointment, String)| PollStaffMember {
+            account: row.account_id.into(),
+            name,
+            role: row.role,
+            named_by: row.named_by.into(),
+            named_at: to_rfc3339(row.named_at),
+        };
+        reply::json(200, &Page::new(records, limit, key, to_item))
+    })
+}
+
+/// Appoint a teller or canvasser for a poll.
+///
+/// The person must be on the community's staff. Candidates of the poll and staff of the property
+/// company are refused. Only the chair may do this. After the count, she can only add tellers during
+/// a recount.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
+    tag = "polls",
+    operation_id = "name",
+    params(CommunityPath, StaffRolePath),
+    responses((status = 204, description = "Appointed, or already held the role"))
+)]
+fn appoint_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        polls::appoint(ctx, access, &poll, &path.account, &path.role)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Dismiss a teller or canvasser of a poll.
+///
+/// Only the chair may do this.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
+    tag = "polls",
+    operation_id = "dismiss",
+    params(CommunityPath, StaffRolePath),
+    responses((status = 204, description = "Removed"))
+)]
+fn dismiss_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+        polls::dismiss(ctx, access, &poll, &path.account, &path.role)?;
+        Ok(reply::no_content())
+    })
+}

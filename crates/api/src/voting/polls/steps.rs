@@ -1,0 +1,442 @@
+//! State transitions of a poll. If a step is refused, the response says what is missing. Only the
+//! chair can override a legal period.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::course::Phase;
+use yepiao_flows::Permission;
+use yepiao_flows::governance::terms;
+use yepiao_flows::voting::opening::schedule;
+use yepiao_flows::voting::polls;
+use yepiao_flows::voting::polls::{Meeting, WaiverReasons};
+use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_server::views::polls::{Poll, poll_reply};
+use yepiao_server::{
+    Access, Body, Code, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, Rfc3339,
+    Router, StaffCall, add_routes, parse_cursor_key,
+};
+use yepiao_store::ids::RollId;
+use yepiao_store::voting::poll_step::{Step, StepAction};
+
+use crate::voting::polls::lock_for_update;
+use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
+
+/// The request body for a step that is allowed only after a legally required period has ended.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Advance)]
+struct AdvanceBody {
+    /// The reason for shortening a legal period. It is published. Without it, the step is refused
+    /// until the period ends. To shorten several periods, give a reason for each in
+    /// `override_reasons`.
+    #[schema(max_length = 1000)]
+    override_reason: Option<String>,
+    #[serde(default)]
+    override_reasons: OverrideReasons,
+}
+
+impl From<AdvanceBody> for WaiverReasons {
+    fn from(AdvanceBody { override_reason, override_reasons }: AdvanceBody) -> Self {
+        merge_reasons(override_reason, override_reasons)
+    }
+}
+
+/// The roll to be published.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Publication)]
+struct PublishRollBody {
+    /// The id of a version of the community's roll, from `GET …/roll/versions`.
+    #[schema(value_type = String, max_length = 64)]
+    roll_version: RollId,
+}
+
+/// The voting period.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Announcement {
+    /// The start of voting. It must not be before the end of the notice period.
+    #[schema(format = DateTime, example = "2027-03-20T01:00:00Z")]
+    opens: String,
+    /// The end of voting (exclusive).
+    #[schema(format = DateTime, example = "2027-03-27T16:00:00Z")]
+    closes: String,
+    /// The id of the published roll version. Set it to use that version for the vote even if a
+    /// newer roll was imported later. Corrections made to individual units since the publication
+    /// are always included.
+    #[schema(value_type = Option<String>, max_length = 40)]
+    keep_roll: Option<RollId>,
+    /// The reason for shortening a legal period. It is published. Without it, the step is refused
+    /// until the period ends. To shorten several periods, give a reason for each in
+    /// `override_reasons`.
+    #[schema(max_length = 1000)]
+    override_reason: Option<String>,
+    #[serde(default)]
+    override_reasons: OverrideReasons,
+}
+
+/// A request to publish the result although some objections are unanswered.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = EarlyResult)]
+struct EarlyResultBody {
+    /// The reason for publishing before all objections are answered. It is public.
+    #[schema(min_length = 1, max_length = 1000)]
+    reason: String,
+}
+
+/// A request to move a poll back to an earlier state.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Back)]
+struct GoBackBody {
+    to: EarlierState,
+    /// The reason for returning to an earlier state. It is published.
+    #[schema(min_length = 1, max_length = 1000)]
+    reason: String,
+}
+
+/// The states to which a poll can return.
+#[derive(Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum EarlierState {
+    Draft,
+    RollPublished,
+    Nominating,
+}
+
+/// A request to cancel a poll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Cancellation {
+    /// The reason for cancelling. It is published.
+    #[schema(min_length = 1, max_length = 1000)]
+    reason: String,
+}
+
+/// A step that a poll has taken.
+#[derive(Serialize, ToSchema)]
+#[schema(as = StepTaken)]
+pub(super) struct StepView {
+    at: Rfc3339,
+    /// What the step did.
+    action: StepAction,
+    /// The poll's state after the step.
+    state: Phase,
+    /// The poll's round number after the step.
+    round: i64,
+    /// The reason for going back to an earlier state, or for cancelling.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    reason: Option<String>,
+    /// The reason for shortening a legal period. If several were shortened, each has its own line
+    /// with the period's Chinese name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    override_reason: Option<String>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        publish_roll: Access::community(Permission::Conduct),
+        open_nomination: Access::community(Permission::Conduct),
+        open_voting: Access::community(Permission::Conduct),
+        announce_meeting: Access::community(Permission::Conduct),
+        go_back: Access::community(Permission::Conduct),
+        cancel_poll: Access::community(Permission::Conduct),
+        publish_result: Access::community(Permission::Conduct),
+        publish_result_before_answers: Access::community(Permission::Conduct),
+        make_final: Access::community(Permission::Conduct),
+        file_poll: Access::community(Permission::Conduct),
+    });
+}
+
+/// Parses the pagination cursor: the number of the last step on the previous page.
+pub(super) fn parse_cursor(page: &PageQuery) -> Result<i64, Code> {
+    let [after] = page.after_key()?;
+    parse_cursor_key(&after, -1)
+}
+
+pub(super) fn to_step_page(steps: Vec<Step>, limit: i64) -> Page<StepView> {
+    Page::new(
+        steps,
+        limit,
+        |step| [step.seq.to_string()],
+        |step| StepView {
+            at: to_rfc3339(step.at),
+            action: step.action,
+            state: step.state,
+            round: step.round,
+            reason: step.reason,
+            override_reason: step.override_reason,
+        },
+    )
+}
+
+/// Publish a version of the roll (名册公示).
+///
+/// A corrected version replaces the earlier one and restarts the publication period. Only the chair
+/// may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/publish-roll",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = PublishRollBody,
+    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
+)]
+fn publish_roll(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<PublishRollBody>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::publish_roll(ctx, access, &mut poll, &body.read()?.roll_version)?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Announce the meeting (会议公告).
+///
+/// After this, the roll, the questions and the rules can no longer be changed. Only the chair may
+/// do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/announce",
+    tag = "polls",
+    operation_id = "announce",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = Announcement,
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn announce_meeting(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<Announcement>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+
+        let Announcement { opens, closes, keep_roll, override_reason, override_reasons } =
+            body.read()?;
+        let meeting = Meeting {
+            opens: parse_time_field("opens", &opens)?,
+            closes: parse_time_field("closes", &closes)?,
+        };
+
+        polls::announce(
+            ctx,
+            access,
+            &mut poll,
+            meeting,
+            keep_roll.as_ref(),
+            merge_reasons(override_reason, override_reasons),
+        )?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Open the nomination period (报名).
+///
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/open-nomination",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = AdvanceBody,
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn open_nomination(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<AdvanceBody>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::open_nomination(ctx, access, &mut poll, body.read()?.into())?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Open voting manually (投票开始).
+///
+/// Voting begins automatically at the announced time if the meeting notice was posted at all its
+/// places for the whole period. If not, the chair (and nobody else) can open it with a reason in
+/// `override_reasons.notice`. Before the announced time, the poll then stays `announced` and voting
+/// runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
+/// rules require, a reason in `override_reasons.vote_window` is needed too.
+///
+/// If the ballots of a paper-only poll were issued for boxes, this also works after the announced
+/// end. Voting is then recorded as having begun when the ballots could first be cast, and the poll
+/// becomes `closed`, so that its boxes can be counted.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/open",
+    tag = "polls",
+    operation_id = "open_voting",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = AdvanceBody,
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn open_voting(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<AdvanceBody>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        schedule::open_voting(ctx, access, &mut poll, body.read()?.into())?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Return a poll to an earlier state.
+///
+/// Only the chair may do this, until the meeting is announced. Publishing a list again restarts its
+/// full publication period.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/go-back",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = GoBackBody,
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
+)]
+fn go_back(call: StaffCall, path: PathParams<PollPath>, body: Body<GoBackBody>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+
+        let GoBackBody { to, reason } = body.read()?;
+        let target_phase = match to {
+            EarlierState::Draft => Phase::Draft,
+            EarlierState::RollPublished => Phase::RollPublished,
+            EarlierState::Nominating => Phase::Nominating,
+        };
+        polls::go_back(ctx, access, &mut poll, target_phase, &reason)?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Cancel a poll.
+///
+/// This is possible until the poll is counted. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/cancel",
+    tag = "polls",
+    operation_id = "cancel",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = Cancellation,
+    responses((status = 200, description = "Cancelled", body = Poll, headers(("ETag" = String))))
+)]
+fn cancel_poll(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<Cancellation>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::cancel(ctx, access, &mut poll, &body.read()?.reason)?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Publish the result (结果公示).
+///
+/// This starts the objection period, after which the result becomes final automatically. The
+/// request is refused while an objection is unanswered. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/publish-result",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
+)]
+fn publish_result(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(NO_BODY, move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::publish_result(ctx, access, &mut poll, None)?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Publish the result although some objections are unanswered.
+///
+/// Works like `publish-result`, but also publishes the reason and the number of missing answers.
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = EarlyResultBody,
+    responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
+)]
+fn publish_result_before_answers(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<EarlyResultBody>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::publish_result(ctx, access, &mut poll, Some(&body.read()?.reason))?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Make the result final (生效).
+///
+/// This is needed if the rule set has no holiday calendar for the year, because the result then
+/// cannot become final automatically. If a reason is given, it can also make the result final
+/// early. Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/make-final",
+    tag = "polls",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    request_body = AdvanceBody,
+    responses((status = 200, description = "Final", body = Poll, headers(("ETag" = String))))
+)]
+fn make_final(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<AdvanceBody>,
+) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::make_final(ctx, access, &mut poll, body.read()?.into())?;
+        terms::apply_final_polls(ctx, access.community())?;
+        poll_reply(200, &poll)
+    })
+}
+
+/// Record that the result was filed with the authority (备案).
+///
+/// Only the chair may do this.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/file",
+    tag = "polls",
+    operation_id = "file",
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    responses((status = 200, description = "Filed", body = Poll, headers(("ETag" = String))))
+)]
+fn file_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write(NO_BODY, move |ctx, access| {
+        let mut poll = lock_for_update(ctx, access, &path, version)?;
+        polls::record_filing(ctx, access, &mut poll)?;
+        poll_reply(200, &poll)
+    })
+}

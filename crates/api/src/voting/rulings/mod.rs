@@ -1,0 +1,188 @@
+//! Rulings on a poll's result, which one person proposes and another confirms.
+
+mod views;
+
+use actix_web::web::{Bytes, Payload};
+use serde::Deserialize;
+use views::{NewRuling, Rulings};
+use yepiao_flows::base::files;
+use yepiao_flows::voting::{polls, rulings};
+use yepiao_flows::{Error, Permission};
+use yepiao_server::http::reply;
+use yepiao_server::{
+    Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router,
+    StaffCall, add_routes,
+};
+use yepiao_store::ids::PollId;
+
+/// Path parameters of a ruling.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct RulingPath {
+    /// The poll's id.
+    #[param(value_type = String)]
+    poll: PollId,
+    /// The ruling's number.
+    #[param(value_type = i64, minimum = 1)]
+    ruling: String,
+}
+
+impl RulingPath {
+    fn parse_number(&self) -> Result<i64, Error> {
+        self.ruling.parse().map_err(|_| Error::NotFound)
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        show_rulings: Access::poll(Permission::Rule).read_only(),
+        propose_ruling: Access::poll(Permission::Rule),
+        confirm_ruling: Access::poll(Permission::Rule),
+        withdraw_ruling: Access::poll(Permission::Rule),
+        upload_order: Access::poll(Permission::Rule),
+        download_order: Access::poll(Permission::Rule),
+    });
+}
+
+/// Get a poll's rulings and the ones that you can make.
+///
+/// The chair, members, supervisors, the poll's tellers and the operator may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings",
+    tag = "rulings",
+    params(PollPath),
+    responses((status = 200, description = "The rulings", body = Rulings))
+)]
+fn show_rulings(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
+    })
+}
+
+/// Propose a ruling.
+///
+/// The proposal replaces your earlier one, and has no effect until somebody else confirms it.
+/// An order with a scan stays until it is confirmed or withdrawn, and you can have five of them.
+/// Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
+/// operator takes part only in orders.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings",
+    tag = "rulings",
+    params(PollPath),
+    request_body = NewRuling,
+    responses((status = 200, description = "The rulings, with your proposal", body = Rulings))
+)]
+fn propose_ruling(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    body: Body<NewRuling>,
+) -> PendingAnswer {
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        rulings::propose(ctx, access, &poll, body.read()?.into())?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
+    })
+}
+
+/// Confirm a ruling.
+///
+/// The ruling takes effect at once and is published with both names. If the community has a
+/// supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
+/// A recount needs no supervisor once it has waited seven days without one proposing something else.
+///
+/// Both people must qualify at the time of confirmation.
+///
+/// An account counts as the same person as whoever last reset its password, or invited it after the
+/// meeting was announced.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm",
+    tag = "rulings",
+    params(CommunityPath, RulingPath),
+    responses((status = 200, description = "The rulings after the confirmation", body = Rulings))
+)]
+fn confirm_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let mut poll = polls::lock(ctx, access, &path.poll)?;
+
+        rulings::confirm(ctx, access, &mut poll, path.parse_number()?)?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
+    })
+}
+
+/// Withdraw a proposed ruling.
+///
+/// You can withdraw your own proposal. A supervisor, or the operator if there is none, can also
+/// dismiss somebody else's order.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw",
+    tag = "rulings",
+    params(CommunityPath, RulingPath),
+    responses((status = 200, description = "The remaining rulings", body = Rulings))
+)]
+fn withdraw_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswer {
+    call.write(NO_BODY, move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        rulings::withdraw(ctx, access, &poll, path.parse_number()?)?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
+    })
+}
+
+/// Upload the scan of an order that you proposed.
+///
+/// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. The public result then warns of the order, but
+/// the scan stays private. To replace the scan, propose the order again.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan",
+    tag = "rulings",
+    params(CommunityPath, RulingPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The scan"
+    ),
+    responses((status = 200, description = "The rulings", body = Rulings))
+)]
+async fn upload_order(call: StaffCall, path: PathParams<RulingPath>, payload: Payload) -> Answer {
+    let path_copy = path.clone();
+    call.query_value(move |ctx, access| Ok(polls::load(ctx, access, &path_copy.poll).map(drop)?))
+        .await?;
+
+    let scan = call.receive_upload(payload, files::Kind::Document).await?;
+    call.write(Bytes::from(scan.digest()), move |ctx, access| {
+        let poll = polls::lock(ctx, access, &path.poll)?;
+
+        rulings::save_scan(ctx, access, &poll, path.parse_number()?, &scan)?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, access, &poll)?))
+    })
+    .await
+}
+
+/// Download the scan of an order.
+///
+/// The download is recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan",
+    tag = "rulings",
+    params(CommunityPath, RulingPath),
+    responses((
+        status = 200,
+        description = "The scan",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
+async fn download_order(call: StaffCall, path: PathParams<RulingPath>) -> Answer {
+    let pending = call.write_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        Ok(rulings::open_scan(ctx, access, &poll, path.parse_number()?)?)
+    });
+    let (media, bytes) = pending.await?;
+    Ok(reply::file(media.as_str(), "order", &bytes))
+}

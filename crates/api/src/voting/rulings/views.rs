@@ -1,0 +1,135 @@
+//! The requests and responses of the routes for rulings.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::voting::rulings::{self, Awaited, RulingKind};
+use yepiao_server::views::polls::BilingualText;
+use yepiao_server::views::rulings::{AnnulmentOrder, ResultRuling, RulingObstacle};
+
+/// A proposed ruling. All its fields are published once it is confirmed.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NewRuling {
+    /// `stands` lets a doubtful result become final. `recount` reopens the paper count. `annul`
+    /// annuls items that the disputed ballots could change. `publish` and `finalize` take a step
+    /// that the chair has not taken. `cancel` cancels a poll whose totals can be known. `order`
+    /// records that a court or authority annulled items. `revoke` undoes an earlier ruling.
+    kind: RulingKind,
+    #[schema(min_length = 1, max_length = 400, example = "两位候选人的票数抄反了")]
+    reason: String,
+    /// For `annul` and `order`: the items' positions on the agenda, starting at 0.
+    #[serde(default)]
+    #[schema(max_items = 200)]
+    items: Vec<usize>,
+    /// For `recount`: two to five people who saw that the ballots' seals are intact.
+    #[serde(default)]
+    #[schema(max_items = 5)]
+    witnesses: Vec<String>,
+    /// For `annul`: whether broken seals make a recount impossible.
+    #[serde(default)]
+    seals_broken: bool,
+    order: Option<AnnulmentOrder>,
+    /// For `revoke`: the number of the earlier ruling.
+    revokes: Option<i64>,
+}
+
+impl From<NewRuling> for rulings::Proposal {
+    fn from(new: NewRuling) -> Self {
+        let NewRuling { kind, reason, items, witnesses, seals_broken, order, revokes } = new;
+        let order =
+            order.map(|AnnulmentOrder { issuer, number }| rulings::Order { issuer, number });
+        Self { kind, reason, items, witnesses, seals_broken, order, revokes }
+    }
+}
+
+/// A poll's rulings, and what you can do now.
+#[derive(Serialize, ToSchema)]
+pub(super) struct Rulings {
+    /// What must happen before the result can become final.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    awaiting: Option<Awaited>,
+    /// Whether a miscount was admitted that no ruling has settled.
+    miscount: bool,
+    /// The items that voided, excluded or disputed ballots could change, and that no ruling has
+    /// settled.
+    doubtful_items: Vec<usize>,
+    /// The rulings that you can propose.
+    options: Vec<RulingOption>,
+    /// The proposals that are waiting for a second person.
+    proposals: Vec<ProposedRuling>,
+    /// The confirmed and revoked rulings, oldest first.
+    rulings: Vec<ResultRuling>,
+    /// Whether a recount is running in which you may count.
+    can_count: bool,
+    /// Whether the chair has removed or reset every independent colleague since publishing the
+    /// result. Rejecting an objection then adds a warning to it.
+    chair_alone: bool,
+}
+
+/// A kind of ruling that you can propose now.
+#[derive(Serialize, ToSchema)]
+struct RulingOption {
+    kind: RulingKind,
+    /// The positions of the items that can be annulled.
+    items: Vec<usize>,
+    /// The numbers of the rulings that can be revoked.
+    rulings: Vec<i64>,
+    /// Whether a recount must come first unless you state that the seals are broken.
+    needs_broken_seals: bool,
+}
+
+/// A ruling that is waiting for a second person.
+#[derive(Serialize, ToSchema)]
+struct ProposedRuling {
+    #[serde(flatten)]
+    ruling: ResultRuling,
+    can_confirm: bool,
+    can_withdraw: bool,
+    /// Whether the proposer still has to upload the order's scan.
+    needs_scan: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    obstacle: Option<RulingObstacle>,
+    /// The names of those who can confirm. If there is nobody, invite a supervisor with
+    /// `yepiao admin invite`.
+    confirmers: Vec<String>,
+    /// What you can do if those people are missing or away.
+    advice: Vec<BilingualText>,
+}
+
+impl From<rulings::OpenProposal> for ProposedRuling {
+    fn from(proposal: rulings::OpenProposal) -> Self {
+        Self {
+            can_confirm: proposal.obstacle.is_none(),
+            can_withdraw: proposal.can_withdraw,
+            needs_scan: proposal.ruling.needs_scan(),
+            obstacle: proposal.obstacle.map(RulingObstacle::from),
+            confirmers: proposal.confirmers,
+            advice: proposal.advice.into_iter().map(BilingualText::from).collect(),
+            ruling: proposal.ruling.into(),
+        }
+    }
+}
+
+impl From<rulings::RulingOption> for RulingOption {
+    fn from(option: rulings::RulingOption) -> Self {
+        let rulings::RulingOption { kind, items, rulings, needs_broken_seals } = option;
+        Self { kind, items, rulings, needs_broken_seals }
+    }
+}
+
+impl From<rulings::Overview> for Rulings {
+    fn from(overview: rulings::Overview) -> Self {
+        Self {
+            awaiting: overview.awaited,
+            miscount: overview.has_miscount,
+            doubtful_items: overview.doubtful_items,
+            options: overview.options.into_iter().map(Into::into).collect(),
+            proposals: overview.proposals.into_iter().map(Into::into).collect(),
+            rulings: overview.rulings.into_iter().map(Into::into).collect(),
+            can_count: overview.can_count,
+            chair_alone: overview.is_chair_alone,
+        }
+    }
+}

@@ -1,0 +1,178 @@
+//! Each unit's share (分摊) of the costs proposed in a poll.
+
+use std::sync::Arc;
+
+use serde::Deserialize;
+use yepiao_flows::owners::rolls;
+use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::voting::shares::{self, ShareTable};
+use yepiao_flows::{Context, Error, Permission, Refusal, write_error};
+use yepiao_server::http::reply;
+use yepiao_server::render::print::notice_data::render_share_sheet;
+use yepiao_server::render::print::shares::build_workbook;
+use yepiao_server::render::workbook::XLSX_MEDIA_TYPE;
+use yepiao_server::views::rolls::{VotersFilter, VotersQuery};
+use yepiao_server::views::shares::Shares;
+use yepiao_server::{
+    Access, Answer, Call, PageQuery, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
+    QueryParams, Router, StaffCall, add_routes, parse_cursor_key,
+};
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, {
+        list_public_shares: Public,
+        list_shares: Access::community(Permission::SeeRoll).read_only(),
+        print_shares: Access::community(Permission::SeeRoll),
+        export_shares: Access::community(Permission::SeeRoll),
+    });
+}
+
+/// Query parameters for splitting the final cost of the work instead of the amount on the ballot.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct FinalSumQuery {
+    /// The final cost in fen, which must not exceed the approved amount. The poll's result must be
+    /// final.
+    final_sum: Option<u64>,
+    /// The zero-based position of the question that the cost belongs to. Defaults to 0.
+    item: Option<u16>,
+}
+
+fn load_table(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    query: &FinalSumQuery,
+) -> Result<Arc<ShareTable>, Error> {
+    match query.final_sum {
+        Some(amount) => shares::split_final_sum(ctx, poll, query.item.unwrap_or(0).into(), amount),
+        None => Ok(shares::find_table(ctx, poll)?.ok_or(Refusal::NoShares)?),
+    }
+}
+
+/// List each unit's estimated share of a poll's costs.
+///
+/// The list contains no names. It is available from the announcement until the result is final, if
+/// the poll has a cost to split.
+#[utoipa::path(
+    get,
+    path = "/api/v1/public/polls/{poll}/shares",
+    tag = "public",
+    operation_id = "shares",
+    params(PublicPollPath, VotersQuery),
+    responses((
+        status = 200,
+        description = "A page, by building, stairwell and room",
+        body = Shares,
+        headers(("ETag" = String))
+    ))
+)]
+fn list_public_shares(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<VotersQuery>,
+) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let VotersFilter { limit, after_number, unit } = query.parse()?;
+        let (poll, community) = polls::load_public(ctx, &path.poll)?;
+        let table = shares::find_public_table(ctx, &poll)?.ok_or(Error::NotFound)?;
+        if let Some(unit) = &unit {
+            polls::check_in_scope(ctx, &poll, unit)?;
+        }
+
+        let unit =
+            unit.map(|unit| rolls::normalize_address(ctx, &community.id, &unit)).transpose()?;
+        let view = Shares::new(
+            &table,
+            unit.as_ref(),
+            usize::try_from(after_number).unwrap_or(usize::MAX),
+            limit,
+        );
+
+        // Forbid indexing. The list is public for only a few weeks, and a search engine would keep
+        // it for longer.
+        let response = reply::with_header(
+            reply::json(200, &view)?,
+            "X-Robots-Tag",
+            "noindex, nofollow, noarchive".into(),
+        );
+        Ok(reply::with_one_minute_cache(response))
+    })
+}
+
+/// List each unit's estimated share of a poll's costs, for staff.
+///
+/// For a draft poll, the shares are calculated from the latest version of the roll.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/shares",
+    tag = "polls",
+    params(PollPath, PageQuery),
+    responses((
+        status = 200,
+        description = "A page, by building, stairwell and room",
+        body = Shares
+    ))
+)]
+fn list_shares(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    page: QueryParams<PageQuery>,
+) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
+        let skip: usize = parse_cursor_key(&after, 0)?;
+
+        let table = shares::find_table(ctx, &poll)?.ok_or(Refusal::NoShares)?;
+        reply::json(200, &Shares::new(&table, None, skip, limit))
+    })
+}
+
+/// Get the table of shares as a printable page.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/shares/sheet",
+    tag = "polls",
+    params(PollPath, FinalSumQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
+)]
+fn print_shares(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    query: QueryParams<FinalSumQuery>,
+) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let table = load_table(ctx, &poll, &query)?;
+        Ok(reply::page(&render_share_sheet(ctx, &service, &poll, &table)?.to_html()))
+    })
+}
+
+/// Download the table of shares as `.xlsx`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/shares/workbook",
+    tag = "polls",
+    params(PollPath, FinalSumQuery),
+    responses((
+        status = 200,
+        description = "A spreadsheet",
+        body = Vec<u8>,
+        content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+    ))
+)]
+async fn export_shares(
+    call: StaffCall,
+    path: PathParams<PollPath>,
+    query: QueryParams<FinalSumQuery>,
+) -> Answer {
+    let pending = call.query_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &path.poll)?;
+        let table = load_table(ctx, &poll, &query)?;
+        Ok(build_workbook(&table).map_err(write_error)?)
+    });
+    Ok(reply::file(XLSX_MEDIA_TYPE, "shares.xlsx", &pending.await?))
+}
