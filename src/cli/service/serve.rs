@@ -107,9 +107,7 @@ fn apply_test_without(mut service: Service, matches: &ArgMatches) -> Service {
 /// and its routes.
 fn translate_log_filter(filter: &str) -> String {
     let translate = |directive: &str| {
-        let directive = directive
-            .replace("yepiao::api::routes", "yepiao_api")
-            .replace("yepiao::flows", "yepiao_flows");
+        let directive = directive.replace("yepiao::flows", "yepiao_flows");
         if !directive.contains("yepiao::api") {
             return directive;
         }
@@ -302,7 +300,7 @@ mod tests {
             ("yepiao=debug", [true, true, true]),
             ("warn,yepiao::api=debug", [true, true, false]),
             ("yepiao::api::http=debug", [true, false, false]),
-            ("yepiao::api::routes=off,yepiao::api=debug", [true, false, false]),
+            ("yepiao::api::voting=debug", [false, true, false]),
             ("yepiao::flows::voting=debug", [false, false, true]),
         ] {
             assert_eq!(enabled_layers(filter), expected, "{filter}");

@@ -12,8 +12,8 @@ use yepiao_server::views::audit_labels;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::{
-    Access, CommunityPath, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes,
-    parse_cursor_key, to_rfc3339,
+    Access, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key,
+    to_rfc3339,
 };
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
@@ -153,7 +153,7 @@ impl ListRow for AuditRecord {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "audit", {
         list_audit_entries: Access::community(Permission::ReadAudit).read_only(),
     });
 }
@@ -164,9 +164,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/audit",
-    tag = "audit",
     operation_id = "list",
-    params(CommunityPath, NamesQuery, ListQuery<AuditRecord>),
     responses((
         status = 200,
         description = "A page, oldest first",

@@ -51,7 +51,7 @@ struct AuthenticatorRemoval {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "me", {
         add_authenticator: Access::account(),
         remove_authenticator: Access::account(),
     });
@@ -65,8 +65,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/me/authenticator",
-    tag = "me",
-    request_body = NewAuthenticator,
     responses((status = 201, description = "The recovery codes", body = AddedAuthenticator))
 )]
 async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>) -> Answer {
@@ -100,8 +98,6 @@ async fn add_authenticator(call: StaffCall<Caller>, body: Body<NewAuthenticator>
 #[utoipa::path(
     post,
     path = "/api/v1/me/authenticator/remove",
-    tag = "me",
-    request_body = AuthenticatorRemoval,
     responses((status = 204, description = "Removed"))
 )]
 async fn remove_authenticator(call: StaffCall<Caller>, body: Body<AuthenticatorRemoval>) -> Answer {

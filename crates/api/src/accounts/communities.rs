@@ -12,8 +12,8 @@ use yepiao_flows::upkeep::rehearsals;
 use yepiao_server::http::body::deserialize_nullable;
 use yepiao_server::http::reply;
 use yepiao_server::{
-    Access, Body, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PendingAnswer, QueryParams,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Body, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall,
+    add_routes, to_rfc3339,
 };
 use yepiao_store::accounts::community;
 use yepiao_store::ids::OfficeId;
@@ -160,7 +160,7 @@ fn created_reply(
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "communities", {
         list_communities: Access::account().read_only(),
         create_community: Access::operator(),
         show_community: Access::community(Permission::See).read_only(),
@@ -178,9 +178,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities",
-    tag = "communities",
     operation_id = "list",
-    params(CommunitiesQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Community>)))
 )]
 fn list_communities(
@@ -208,9 +206,7 @@ fn list_communities(
 #[utoipa::path(
     post,
     path = "/api/v1/communities",
-    tag = "communities",
     operation_id = "found",
-    request_body = CommunityBody,
     responses((
         status = 201,
         description = "Created",
@@ -230,9 +226,6 @@ fn create_community(call: StaffCall<Caller>, body: Body<CommunityBody>) -> Pendi
 #[utoipa::path(
     post,
     path = "/api/v1/offices/{office}/communities",
-    tag = "communities",
-    params(OfficePath),
-    request_body = CommunityBody,
     responses((
         status = 201,
         description = "Created",
@@ -250,9 +243,7 @@ fn create_in_office(call: StaffCall<OfficeAccess>, body: Body<CommunityBody>) ->
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}",
-    tag = "communities",
     operation_id = "show",
-    params(CommunityPath),
     responses((
         status = 200,
         description = "The community",
@@ -270,10 +261,8 @@ fn show_community(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}",
-    tag = "communities",
     operation_id = "change",
-    params(CommunityPath, ("If-Match" = String, Header, description = "The latest ETag")),
-    request_body = CommunityBody,
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses((status = 200, description = "Changed", body = Community, headers(("ETag" = String))))
 )]
 fn update_community(call: StaffCall, body: Body<CommunityBody>) -> PendingAnswer {
@@ -290,9 +279,7 @@ fn update_community(call: StaffCall, body: Body<CommunityBody>) -> PendingAnswer
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/rehearsal",
-    tag = "communities",
     operation_id = "rehearse",
-    params(CommunityPath),
     responses((
         status = 201,
         description = "Created",
@@ -311,9 +298,7 @@ fn begin_rehearsal(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/rehearsal",
-    tag = "communities",
     operation_id = "end_rehearsal",
-    params(CommunityPath),
     responses((status = 204, description = "Deleted"))
 )]
 fn end_rehearsal(call: StaffCall) -> PendingAnswer {

@@ -9,8 +9,7 @@ use yepiao_server::http::page::encode_cursor;
 use yepiao_server::http::reply;
 use yepiao_server::views::events::FeedEvent;
 use yepiao_server::{
-    Access, CommunityPath, Page, PageQuery, PendingAnswer, QueryParams, Router, StaffCall,
-    add_routes,
+    Access, Page, PageQuery, PendingAnswer, QueryParams, Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::EventId;
 
@@ -28,7 +27,7 @@ struct FeedPage {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "events", {
         list_events: Access::community(Permission::ReadEvents).read_only().open_to(Scope::Events),
     });
 }
@@ -41,8 +40,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/events",
-    tag = "events",
-    params(CommunityPath, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = FeedPage))
 )]
 fn list_events(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {

@@ -8,7 +8,7 @@ use yepiao_server::http::reply;
 use yepiao_server::{Access, Body, PendingAnswer, Router, StaffCall, add_routes};
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "system", {
         show_holidays: Access::operator().read_only(),
         enter_holidays: Access::operator(),
     });
@@ -61,7 +61,6 @@ struct HolidayDays {
 #[utoipa::path(
     get,
     path = "/api/v1/system/holidays",
-    tag = "system",
     responses((status = 200, description = "The years", body = ServiceHolidays))
 )]
 fn show_holidays(call: StaffCall<Caller>) -> PendingAnswer {
@@ -94,8 +93,6 @@ fn show_holidays(call: StaffCall<Caller>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/system/holidays",
-    tag = "system",
-    request_body = HolidayYear,
     responses((status = 204, description = "Entered"))
 )]
 fn enter_holidays(call: StaffCall<Caller>, body: Body<HolidayYear>) -> PendingAnswer {

@@ -108,7 +108,7 @@ struct LinkDetails {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "invitations", {
         show_link: Public,
         accept_invitation: Public,
         reset_password: Public,
@@ -122,9 +122,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/invitations/accept",
-    tag = "invitations",
     operation_id = "accept",
-    request_body = AcceptBody,
     responses((status = 201, description = "The account", body = CreatedAccount))
 )]
 async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
@@ -160,9 +158,7 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/invitations/reset",
-    tag = "invitations",
     operation_id = "reset",
-    request_body = ResetBody,
     responses((status = 204, description = "Changed"))
 )]
 async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
@@ -190,9 +186,7 @@ async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/invitations/look",
-    tag = "invitations",
     operation_id = "look_at_link",
-    request_body = LinkBody,
     responses((status = 200, description = "The link", body = LinkDetails))
 )]
 async fn show_link(call: Call, body: Body<LinkBody>) -> Answer {
@@ -221,9 +215,7 @@ async fn show_link(call: Call, body: Body<LinkBody>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/invitations/join",
-    tag = "invitations",
     operation_id = "join_in",
-    request_body = LinkBody,
     responses((status = 204, description = "Changed"))
 )]
 async fn join_community(call: StaffCall<Caller>, body: Body<LinkBody>) -> Answer {

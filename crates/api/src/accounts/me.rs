@@ -89,7 +89,7 @@ pub(crate) struct NewPassword {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "me", {
         show_account: Access::account().read_only(),
         show_profile: Access::account(),
         update_profile: Access::account(),
@@ -101,7 +101,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/me",
-    tag = "me",
     operation_id = "show",
     responses((status = 200, description = "The account", body = Me))
 )]
@@ -145,7 +144,6 @@ fn profile_reply(profile: me::Profile, version: i64) -> Result<Reply> {
 #[utoipa::path(
     get,
     path = "/api/v1/me/profile",
-    tag = "me",
     responses((
         status = 200,
         description = "The profile",
@@ -166,9 +164,7 @@ fn show_profile(call: StaffCall<Caller>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/me/profile",
-    tag = "me",
     params(("If-Match" = String, Header, description = "The latest ETag")),
-    request_body = Profile,
     responses((status = 200, description = "Changed", body = Profile, headers(("ETag" = String))))
 )]
 fn update_profile(call: StaffCall<Caller>, body: Body<Profile>) -> PendingAnswer {
@@ -195,8 +191,6 @@ fn update_profile(call: StaffCall<Caller>, body: Body<Profile>) -> PendingAnswer
 #[utoipa::path(
     put,
     path = "/api/v1/me/password",
-    tag = "me",
-    request_body = NewPassword,
     responses((status = 204, description = "Changed"))
 )]
 async fn change_password(call: StaffCall<Caller>, body: Body<NewPassword>) -> Answer {

@@ -12,8 +12,8 @@ use yepiao_server::http::{reply, staff_sms};
 use yepiao_server::views::invitations::{Invitation, Link};
 use yepiao_server::views::offices::OfficeView;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams,
-    PendingAnswer, QueryParams, Result, Router, StaffCall, add_routes,
+    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
+    Router, StaffCall, add_routes,
 };
 use yepiao_store::accounts::office::{Office, OfficeAccount};
 use yepiao_store::ids::{AccountId, InvitationId, OfficeId};
@@ -103,7 +103,7 @@ struct OfficeAssignment {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "offices", {
         list_offices: Access::account().read_only(),
         create_office: Access::operator(),
         show_office: Access::office().read_only(),
@@ -131,8 +131,6 @@ fn office_reply(status: u16, office: &Office) -> Result<Reply> {
 #[utoipa::path(
     get,
     path = "/api/v1/offices",
-    tag = "offices",
-    params(PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<OfficeView>)))
 )]
 fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> PendingAnswer {
@@ -153,8 +151,6 @@ fn list_offices(call: StaffCall<Caller>, page: QueryParams<PageQuery>) -> Pendin
 #[utoipa::path(
     post,
     path = "/api/v1/offices",
-    tag = "offices",
-    request_body = NewOffice,
     responses((
         status = 201,
         description = "Created",
@@ -183,8 +179,6 @@ fn create_office(call: StaffCall<Caller>, body: Body<NewOffice>) -> PendingAnswe
 #[utoipa::path(
     get,
     path = "/api/v1/offices/{office}",
-    tag = "offices",
-    params(OfficePath),
     responses((
         status = 200,
         description = "The office",
@@ -202,9 +196,7 @@ fn show_office(call: StaffCall<OfficeAccess>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/offices/{office}",
-    tag = "offices",
-    params(OfficePath, ("If-Match" = String, Header, description = "The latest ETag")),
-    request_body = OfficeUpdate,
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses((
         status = 200,
         description = "Changed",
@@ -227,8 +219,6 @@ fn update_office(call: StaffCall<OfficeAccess>, body: Body<OfficeUpdate>) -> Pen
 #[utoipa::path(
     get,
     path = "/api/v1/offices/{office}/staff",
-    tag = "offices",
-    params(OfficePath, PageQuery),
     responses((
         status = 200,
         description = "A page, ordered by account",
@@ -255,8 +245,6 @@ fn list_office_staff(call: StaffCall<OfficeAccess>, page: QueryParams<PageQuery>
 #[utoipa::path(
     delete,
     path = "/api/v1/offices/{office}/staff/{account}",
-    tag = "offices",
-    params(OfficePath, OfficeAccountPath),
     responses((status = 204, description = "Removed"))
 )]
 fn remove_office_staff(
@@ -275,8 +263,6 @@ fn remove_office_staff(
 #[utoipa::path(
     post,
     path = "/api/v1/offices/{office}/staff/{account}/reset",
-    tag = "offices",
-    params(OfficePath, OfficeAccountPath),
     responses((status = 201, description = "The link", body = Link))
 )]
 async fn create_office_reset_link(
@@ -301,9 +287,6 @@ async fn create_office_reset_link(
 #[utoipa::path(
     post,
     path = "/api/v1/offices/{office}/invitations",
-    tag = "offices",
-    params(OfficePath),
-    request_body = NewOfficeInvitation,
     responses((status = 201, description = "The link", body = Link))
 )]
 fn create_office_invitation(
@@ -325,8 +308,6 @@ fn create_office_invitation(
 #[utoipa::path(
     get,
     path = "/api/v1/offices/{office}/invitations",
-    tag = "offices",
-    params(OfficePath, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>)))
 )]
 fn list_office_invitations(
@@ -355,8 +336,6 @@ fn list_office_invitations(
 #[utoipa::path(
     delete,
     path = "/api/v1/offices/{office}/invitations/{invitation}",
-    tag = "offices",
-    params(OfficePath, OfficeInvitationPath),
     responses((status = 204, description = "Withdrawn"))
 )]
 fn withdraw_office_invitation(
@@ -373,8 +352,6 @@ fn withdraw_office_invitation(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/office",
-    tag = "offices",
-    params(CommunityPath),
     responses((status = 200, description = "The offices", body = OfficesAbove))
 )]
 fn list_offices_above(call: StaffCall) -> PendingAnswer {
@@ -397,9 +374,6 @@ fn list_offices_above(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/office",
-    tag = "offices",
-    params(CommunityPath),
-    request_body = OfficeAssignment,
     responses((status = 204, description = "Changed"))
 )]
 fn assign_office(call: StaffCall, body: Body<OfficeAssignment>) -> PendingAnswer {
@@ -415,8 +389,6 @@ fn assign_office(call: StaffCall, body: Body<OfficeAssignment>) -> PendingAnswer
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/office",
-    tag = "offices",
-    params(CommunityPath),
     responses((status = 204, description = "It belongs to no office"))
 )]
 fn leave_office(call: StaffCall) -> PendingAnswer {

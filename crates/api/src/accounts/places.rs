@@ -9,7 +9,7 @@ use yepiao_server::views::polls::BilingualText;
 use yepiao_server::{Call, PendingAnswer, Public, Router, add_routes};
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         list_places: Public,
     });
 }
@@ -139,7 +139,6 @@ impl From<&'static place::Place> for Place {
 #[utoipa::path(
     get,
     path = "/api/v1/public/places",
-    tag = "public",
     responses((status = 200, description = "The places", body = Places))
 )]
 fn list_places(call: Call) -> PendingAnswer {

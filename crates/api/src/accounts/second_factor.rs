@@ -74,7 +74,7 @@ struct SecondFactorSwitch {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "me", {
         show_security: Access::account(),
         send_own_code: Access::account(),
         show_second_factor: Access::operator(),
@@ -86,7 +86,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/me/security",
-    tag = "me",
     responses((status = 200, description = "The state", body = AccountSecurity))
 )]
 fn show_security(call: StaffCall<Caller>) -> PendingAnswer {
@@ -106,8 +105,6 @@ fn show_security(call: StaffCall<Caller>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/me/codes",
-    tag = "me",
-    request_body = OwnCodeRequest,
     responses((status = 201, description = "Sent", body = StaffCodeSent))
 )]
 async fn send_own_code(call: StaffCall<Caller>, body: Body<OwnCodeRequest>) -> Answer {
@@ -161,7 +158,6 @@ fn show_second_factor(call: StaffCall<Caller>) -> PendingAnswer {
     put,
     path = "/api/v1/system/second-factor",
     tag = "system",
-    request_body = SecondFactorSwitch,
     responses((status = 200, description = "The state", body = SecondFactorState))
 )]
 fn switch_second_factor(call: StaffCall<Caller>, body: Body<SecondFactorSwitch>) -> PendingAnswer {

@@ -64,7 +64,7 @@ struct SignInCodeRequest {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "sessions", {
         create_session: Public,
         send_sign_in_code: Public,
         refresh_session: Public,
@@ -84,9 +84,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/sessions",
-    tag = "sessions",
     operation_id = "open",
-    request_body = SignIn,
     responses((status = 201, description = "Signed in", body = Session))
 )]
 async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
@@ -134,8 +132,6 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/sessions/codes",
-    tag = "sessions",
-    request_body = SignInCodeRequest,
     responses((status = 201, description = "Sent", body = StaffCodeSent))
 )]
 async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer {
@@ -167,7 +163,6 @@ async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer 
 #[utoipa::path(
     post,
     path = "/api/v1/sessions/refresh",
-    tag = "sessions",
     operation_id = "refresh",
     params(
         (
@@ -209,7 +204,6 @@ async fn refresh_session(call: Call) -> Answer {
 #[utoipa::path(
     delete,
     path = "/api/v1/sessions/current",
-    tag = "sessions",
     operation_id = "close",
     responses((status = 204, description = "Signed out"))
 )]

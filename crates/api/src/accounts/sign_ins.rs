@@ -54,7 +54,7 @@ impl From<LoggedSignIn> for SignInEntry {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "me", {
         list_own_sign_ins: Access::account(),
         end_other_sessions: Access::account(),
         list_sign_ins: Access::operator(),
@@ -71,8 +71,6 @@ fn page_reply(entries: Vec<LoggedSignIn>, limit: i64) -> Result<Reply> {
 #[utoipa::path(
     get,
     path = "/api/v1/me/sign-ins",
-    tag = "me",
-    params(PageQuery),
     responses((
         status = 200,
         description = "A page, newest first",
@@ -94,7 +92,6 @@ fn list_own_sign_ins(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> 
 #[utoipa::path(
     delete,
     path = "/api/v1/me/other-sessions",
-    tag = "me",
     responses((status = 204, description = "Ended"))
 )]
 fn end_other_sessions(call: StaffCall<Caller>) -> PendingAnswer {
@@ -111,7 +108,6 @@ fn end_other_sessions(call: StaffCall<Caller>) -> PendingAnswer {
     get,
     path = "/api/v1/system/sign-ins",
     tag = "system",
-    params(SearchQuery),
     responses((
         status = 200,
         description = "A page, newest first",

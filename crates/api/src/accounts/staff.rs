@@ -10,8 +10,8 @@ use yepiao_flows::voting::team;
 use yepiao_server::http::{reply, staff_sms};
 use yepiao_server::views::invitations::{Invitation, Link};
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Router, StaffCall, add_routes,
+    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
+    StaffCall, add_routes,
 };
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::invitation::Grant;
@@ -130,7 +130,7 @@ struct Contact {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "staff", {
         list_staff: Access::community(Permission::SeeStaff).read_only(),
         assign_buildings: Access::community(Permission::Staff),
         remove_role: Access::community(Permission::Staff),
@@ -153,9 +153,7 @@ fn role_view(row: &Membership) -> Result<RoleView, Error> {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/staff",
-    tag = "staff",
     operation_id = "list",
-    params(CommunityPath, PageQuery),
     responses((
         status = 200,
         description = "A page, ordered by account and role",
@@ -190,13 +188,8 @@ fn list_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings",
-    tag = "staff",
     operation_id = "assign",
-    params(
-        CommunityPath, RolePath,
-        ("If-Match" = String, Header, description = "The latest version, in quotation marks")
-    ),
-    request_body = Assignment,
+    params(("If-Match" = String, Header, description = "The latest version, in quotation marks")),
     responses((status = 200, description = "Assigned", body = RoleView, headers(("ETag" = String))))
 )]
 fn assign_buildings(
@@ -226,12 +219,8 @@ fn assign_buildings(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/staff/{account}/roles/{role}",
-    tag = "staff",
     operation_id = "remove",
-    params(
-        CommunityPath, RolePath,
-        ("If-Match" = String, Header, description = "The latest version, in quotation marks")
-    ),
+    params(("If-Match" = String, Header, description = "The latest version, in quotation marks")),
     responses((status = 204, description = "Removed"))
 )]
 fn remove_role(call: StaffCall, path: PathParams<RolePath>) -> PendingAnswer {
@@ -249,10 +238,7 @@ fn remove_role(call: StaffCall, path: PathParams<RolePath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/staff/{account}/contact",
-    tag = "staff",
     operation_id = "contact",
-    params(CommunityPath, AccountPath),
-    request_body = Purpose,
     responses((status = 200, description = "The phone number", body = Contact))
 )]
 fn show_phone(
@@ -273,9 +259,7 @@ fn show_phone(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/staff/{account}/reset",
-    tag = "staff",
     operation_id = "reset",
-    params(CommunityPath, AccountPath),
     responses((status = 201, description = "The link", body = Link))
 )]
 async fn create_reset_link(call: StaffCall, path: PathParams<AccountPath>) -> Answer {
@@ -294,10 +278,7 @@ async fn create_reset_link(call: StaffCall, path: PathParams<AccountPath>) -> An
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/invitations",
-    tag = "staff",
     operation_id = "invite_somebody",
-    params(CommunityPath),
-    request_body = NewInvitation,
     responses((status = 201, description = "The link", body = Link))
 )]
 fn create_invitation(call: StaffCall, body: Body<NewInvitation>) -> PendingAnswer {
@@ -323,9 +304,7 @@ fn create_invitation(call: StaffCall, body: Body<NewInvitation>) -> PendingAnswe
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/invitations",
-    tag = "staff",
     operation_id = "invitations",
-    params(CommunityPath, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>)))
 )]
 fn list_invitations(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
@@ -349,9 +328,7 @@ fn list_invitations(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAns
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/invitations/{invitation}",
-    tag = "staff",
     operation_id = "withdraw",
-    params(CommunityPath, InvitationPath),
     responses((status = 204, description = "Withdrawn"))
 )]
 fn withdraw_invitation(call: StaffCall, path: PathParams<InvitationPath>) -> PendingAnswer {

@@ -113,7 +113,7 @@ impl From<ListedToken> for ProgramToken {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "me", {
         create_token: Access::account(),
         list_own_tokens: Access::account(),
         list_tokens: Access::operator(),
@@ -140,8 +140,6 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 #[utoipa::path(
     post,
     path = "/api/v1/me/tokens",
-    tag = "me",
-    request_body = NewProgramToken,
     responses((status = 201, description = "The token", body = CreatedProgramToken))
 )]
 async fn create_token(call: StaffCall<Caller>, body: Body<NewProgramToken>) -> Answer {
@@ -201,8 +199,6 @@ fn identify_request(input: &NewToken) -> Bytes {
 #[utoipa::path(
     get,
     path = "/api/v1/me/tokens",
-    tag = "me",
-    params(PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -222,7 +218,6 @@ fn list_own_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> Pe
     get,
     path = "/api/v1/system/tokens",
     tag = "system",
-    params(PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -244,8 +239,6 @@ fn list_tokens(call: StaffCall<Caller>, query: QueryParams<PageQuery>) -> Pendin
 #[utoipa::path(
     delete,
     path = "/api/v1/tokens/{token}",
-    tag = "me",
-    params(TokenPath),
     responses((status = 204, description = "Revoked"))
 )]
 fn revoke_token(call: StaffCall<Caller>, path: PathParams<TokenPath>) -> PendingAnswer {

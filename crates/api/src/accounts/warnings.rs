@@ -6,8 +6,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::accounts::warnings;
 use yepiao_server::http::reply;
 use yepiao_server::{
-    Access, Callers, CommunityPath, PendingAnswer, Rfc3339, Router, StaffCall, add_routes,
-    to_rfc3339,
+    Access, Callers, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 
 /// The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
@@ -31,7 +30,7 @@ struct ManyLooks {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "staff", {
         show_account_warnings: Access::community(Permission::See).described_as(Callers::Supervisors).read_only(),
     });
 }
@@ -42,8 +41,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/account-warnings",
-    tag = "staff",
-    params(CommunityPath),
     responses((status = 200, description = "The accounts", body = AccountWarnings))
 )]
 fn show_account_warnings(call: StaffCall) -> PendingAnswer {

@@ -6,8 +6,8 @@ use yepiao_flows::accounts::webhooks::{self, ListedWebhook};
 use yepiao_server::http::reply;
 use yepiao_server::outside::gateway::parse_webhook_url;
 use yepiao_server::{
-    Access, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Rfc3339,
+    Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_store::ids::WebhookId;
 use zeroize::Zeroizing;
@@ -88,7 +88,7 @@ impl From<ListedWebhook> for Webhook {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "events", {
         create_webhook: Access::operator_in_community(),
         list_webhooks: Access::operator_in_community(),
         retry_webhook: Access::operator_in_community(),
@@ -106,9 +106,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/webhooks",
-    tag = "events",
-    params(CommunityPath),
-    request_body = NewWebhook,
     responses((status = 201, description = "The webhook and its secret", body = CreatedWebhook))
 )]
 fn create_webhook(call: StaffCall, body: Body<NewWebhook>) -> PendingAnswer {
@@ -124,8 +121,6 @@ fn create_webhook(call: StaffCall, body: Body<NewWebhook>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/webhooks",
-    tag = "events",
-    params(CommunityPath, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Webhook>)))
 )]
 fn list_webhooks(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswer {
@@ -146,8 +141,6 @@ fn list_webhooks(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAnswe
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/webhooks/{webhook}/retry",
-    tag = "events",
-    params(CommunityPath, WebhookPath),
     responses((status = 204, description = "The next attempt is due"))
 )]
 fn retry_webhook(call: StaffCall, path: PathParams<WebhookPath>) -> PendingAnswer {
@@ -163,8 +156,6 @@ fn retry_webhook(call: StaffCall, path: PathParams<WebhookPath>) -> PendingAnswe
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/webhooks/{webhook}",
-    tag = "events",
-    params(CommunityPath, WebhookPath),
     responses((status = 204, description = "Deleted"))
 )]
 fn delete_webhook(call: StaffCall, path: PathParams<WebhookPath>) -> PendingAnswer {

@@ -5,12 +5,10 @@ use serde::Deserialize;
 use yepiao_flows::Permission;
 use yepiao_flows::governance::duties;
 use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "meetings", {
         tick_duty: Access::community(Permission::SeeFiling),
         untick_duty: Access::community(Permission::SeeFiling),
     });
@@ -32,8 +30,6 @@ struct DutyPath {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
-    tag = "meetings",
-    params(CommunityPath, DutyPath),
     responses((status = 204, description = "Marked as done"))
 )]
 fn tick_duty(call: StaffCall, path: PathParams<DutyPath>) -> PendingAnswer {
@@ -47,8 +43,6 @@ fn tick_duty(call: StaffCall, path: PathParams<DutyPath>) -> PendingAnswer {
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick",
-    tag = "meetings",
-    params(CommunityPath, DutyPath),
     responses((status = 204, description = "The duty is open again"))
 )]
 fn untick_duty(call: StaffCall, path: PathParams<DutyPath>) -> PendingAnswer {

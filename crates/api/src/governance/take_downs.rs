@@ -11,14 +11,14 @@ use yepiao_server::http::reply;
 use yepiao_server::views::agenda::{Annex, convert_all};
 use yepiao_server::views::take_downs::TakeDownMark;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_store::governance::take_down::{Ground, Scope, Subject};
 use yepiao_store::ids::TakeDownId;
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "notices", {
         take_text_down: Access::community(Permission::TakeDown),
         undo_take_down: Access::community(Permission::TakeDown),
         list_take_downs: Access::community(Permission::ReadTakenDown).read_only(),
@@ -170,9 +170,6 @@ struct TakenDownReader {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/take-downs",
-    tag = "notices",
-    params(CommunityPath),
-    request_body = NewTakeDown,
     responses((status = 200, description = "Taken down", body = TakeDownDone))
 )]
 fn take_text_down(call: StaffCall, body: Body<NewTakeDown>) -> PendingAnswer {
@@ -204,8 +201,6 @@ fn take_text_down(call: StaffCall, body: Body<NewTakeDown>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/take-downs/{take_down}/undo",
-    tag = "notices",
-    params(CommunityPath, TakeDownPath),
     responses((status = 204, description = "Restored"))
 )]
 fn undo_take_down(call: StaffCall, path: PathParams<TakeDownPath>) -> PendingAnswer {
@@ -222,8 +217,6 @@ fn undo_take_down(call: StaffCall, path: PathParams<TakeDownPath>) -> PendingAns
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/take-downs/{take_down}/text",
-    tag = "notices",
-    params(CommunityPath, TakeDownPath),
     responses((status = 200, description = "The text", body = TextToPutBack))
 )]
 async fn read_text_to_put_back(call: StaffCall, path: PathParams<TakeDownPath>) -> Answer {
@@ -239,8 +232,6 @@ async fn read_text_to_put_back(call: StaffCall, path: PathParams<TakeDownPath>) 
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/take-downs",
-    tag = "notices",
-    params(CommunityPath, PageQuery),
     responses((
         status = 200,
         description = "A page, newest first",
@@ -271,8 +262,6 @@ fn list_take_downs(call: StaffCall, query: QueryParams<PageQuery>) -> PendingAns
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/take-downs/{take_down}",
-    tag = "notices",
-    params(CommunityPath, TakeDownPath),
     responses((status = 200, description = "The copy", body = TakenDownText))
 )]
 async fn read_taken_down_text(call: StaffCall, path: PathParams<TakeDownPath>) -> Answer {
@@ -316,8 +305,6 @@ async fn read_taken_down_text(call: StaffCall, path: PathParams<TakeDownPath>) -
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/take-downs/{take_down}/annexes/{sha256}",
-    tag = "notices",
-    params(CommunityPath, TakenDownFilePath),
     responses((
         status = 200,
         description = "The file",

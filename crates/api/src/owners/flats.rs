@@ -30,7 +30,7 @@ struct CommunityFlats {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         list_flats: Public,
     });
 }
@@ -39,8 +39,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/flats",
-    tag = "public",
-    params(CommunityPath, FlatsQuery),
     responses((status = 200, description = "The addresses", body = CommunityFlats))
 )]
 fn list_flats(

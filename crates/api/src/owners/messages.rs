@@ -11,8 +11,8 @@ use yepiao_server::outside::signature::SignedRequest;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::Message;
 use yepiao_server::{
-    Access, Answer, Body, Call, Code, CommunityPath, HandlerError, NO_BODY, PendingAnswer, Public,
-    QueryParams, Router, StaffCall, add_routes,
+    Access, Answer, Body, Call, Code, HandlerError, NO_BODY, PendingAnswer, Public, QueryParams,
+    Router, StaffCall, add_routes,
 };
 use yepiao_store::TextEnum;
 use yepiao_store::ids::MessageId;
@@ -120,7 +120,7 @@ enum DeliveryState {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "messages", {
         list_messages: Access::community(Permission::SeeMessages).read_only(),
         send_trial: Access::community(Permission::TryMessages),
         report_deliveries: Public,
@@ -134,9 +134,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/messages",
-    tag = "messages",
     operation_id = "list",
-    params(CommunityPath, ListQuery<message::Message>),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -162,9 +160,7 @@ fn list_messages(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/messages/trial",
-    tag = "messages",
     operation_id = "try_out",
-    params(CommunityPath),
     responses((status = 202, description = "Queued", body = Message))
 )]
 fn send_trial(call: StaffCall) -> PendingAnswer {
@@ -181,9 +177,7 @@ fn send_trial(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/messages/reports",
-    tag = "messages",
     operation_id = "report",
-    request_body = Reports,
     params(
         (
             "Yepiao-Timestamp" = i64,

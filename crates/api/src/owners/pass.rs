@@ -206,7 +206,7 @@ struct OwnerSignOut {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         request_owner_code: Public,
         request_owner_code_again: Public,
         create_owner_pass: Public,
@@ -223,9 +223,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/code",
-    tag = "public",
-    params(CommunityPath),
-    request_body = OwnerCodeRequest,
     responses((status = 202, description = "The code's id and limits", body = OwnerCodeSent))
 )]
 async fn request_owner_code(
@@ -257,9 +254,6 @@ async fn request_owner_code(
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/code/again",
-    tag = "public",
-    params(CommunityPath),
-    request_body = OwnerResendRequest,
     responses((status = 202, description = "The code's id and limits", body = OwnerCodeSent))
 )]
 async fn request_owner_code_again(
@@ -293,9 +287,6 @@ async fn request_owner_code_again(
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/pass",
-    tag = "public",
-    params(CommunityPath),
-    request_body = OwnerProof,
     responses((status = 201, description = "The pass", body = OwnerPass))
 )]
 async fn create_owner_pass(
@@ -332,8 +323,6 @@ async fn create_owner_pass(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/owner/resume",
-    tag = "public",
-    params(CommunityPath),
     responses((status = 200, description = "The passes", body = RememberedOwners))
 )]
 fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -359,17 +348,12 @@ fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/leave",
-    tag = "public",
-    request_body = OwnerSignOut,
-    params(
-        CommunityPath,
-        (
-            "Yepiao-Secret" = Option<String>,
-            Header,
-            nullable = false,
-            description = "The owner's pass, for `everywhere`"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = Option<String>,
+        Header,
+        nullable = false,
+        description = "The owner's pass, for `everywhere`"
+    )),
     responses((status = 204, description = "Signed out"))
 )]
 async fn sign_owner_out(

@@ -23,7 +23,7 @@ struct SmsState {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         show_sms_state: Public,
     });
 }
@@ -32,7 +32,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/sms",
-    tag = "public",
     responses((status = 200, description = "The state of the service's SMS", body = SmsState))
 )]
 fn show_sms_state(call: Call) -> PendingAnswer {

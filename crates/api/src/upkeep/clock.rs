@@ -42,7 +42,7 @@ struct ClockConfirmation {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "system", {
         show_clock: Access::account().read_only(),
         confirm_clock: Access::account().described_as(Callers::OPERATORS),
     });
@@ -55,7 +55,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/system/clock",
-    tag = "system",
     responses((status = 200, description = "The state of the clock", body = ClockState))
 )]
 fn show_clock(call: StaffCall<Caller>) -> PendingAnswer {
@@ -84,8 +83,6 @@ fn show_clock(call: StaffCall<Caller>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/system/clock/confirm",
-    tag = "system",
-    request_body = ClockConfirmation,
     responses((status = 204, description = "The clock is trusted"))
 )]
 fn confirm_clock(call: StaffCall<Caller>, body: Body<ClockConfirmation>) -> PendingAnswer {

@@ -20,7 +20,7 @@ struct Health {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "health", {
         check_live: Public,
         check_ready: Public,
         show_metrics: Public,
@@ -31,7 +31,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/health/live",
-    tag = "health",
     operation_id = "live",
     responses((status = 200, description = "The service is running", body = Health))
 )]
@@ -47,7 +46,6 @@ async fn check_live(_call: Call) -> Answer {
 #[utoipa::path(
     get,
     path = "/health/ready",
-    tag = "health",
     operation_id = "ready",
     responses((status = 200, description = "Requests can be served", body = Health))
 )]
@@ -92,7 +90,6 @@ async fn check_ready(call: Call) -> Answer {
 #[utoipa::path(
     get,
     path = "/metrics",
-    tag = "health",
     operation_id = "metrics",
     responses((
         status = 200,

@@ -177,7 +177,7 @@ impl From<home::HomeResponse> for HomeResponse {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         show_owner_home: Public,
         remove_owner_phone: Public,
     });
@@ -189,8 +189,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/owner/home",
-    tag = "public",
-    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
     responses((status = 200, description = "The owner's page", body = OwnerHome))
 )]
 fn show_owner_home(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -211,8 +210,7 @@ fn show_owner_home(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 #[utoipa::path(
     delete,
     path = "/api/v1/public/communities/{community}/owner/phone",
-    tag = "public",
-    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
     responses((status = 204, description = "The roll has no mobile number of this owner"))
 )]
 async fn remove_owner_phone(call: Call, path: PathParams<CommunityPath>) -> Answer {

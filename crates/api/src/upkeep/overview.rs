@@ -17,9 +17,7 @@ use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::tasks::CommunityTask;
-use yepiao_server::{
-    Access, OfficePath, PendingAnswer, QueryParams, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, PendingAnswer, QueryParams, Router, StaffCall, add_routes};
 use yepiao_store::TextEnum as _;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_list};
@@ -399,7 +397,7 @@ impl ListRow for CommunityOverview {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "offices", {
         list_overview: Access::office_staff().read_only(),
         show_summary: Access::office_staff().read_only(),
     });
@@ -413,8 +411,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/offices/{office}/overview",
-    tag = "offices",
-    params(OfficePath, ListQuery<CommunityOverview>),
     responses((
         status = 200,
         description = "A page of communities",
@@ -438,8 +434,6 @@ fn list_overview(
 #[utoipa::path(
     get,
     path = "/api/v1/offices/{office}/summary",
-    tag = "offices",
-    params(OfficePath, SummaryQuery),
     responses((status = 200, description = "The statistics", body = OverviewSummary))
 )]
 fn show_summary(call: StaffCall<OfficeAccess>, query: QueryParams<SummaryQuery>) -> PendingAnswer {

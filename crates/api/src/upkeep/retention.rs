@@ -9,8 +9,7 @@ use yepiao_flows::upkeep::retention::table::{DATA_KINDS, DataKind};
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::{
-    Access, Body, CommunityPath, NO_BODY, PendingAnswer, Rfc3339, Router, StaffCall, add_routes,
-    to_rfc3339,
+    Access, Body, NO_BODY, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_store::upkeep::erasure::Kind as ErasureKind;
 use zeroize::Zeroizing;
@@ -115,7 +114,7 @@ struct NewErasureHold {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "communities", {
         show_retention: Access::community(Permission::SeeErasures).read_only(),
         place_hold: Access::community(Permission::HoldErasure),
         lift_hold: Access::community(Permission::HoldErasure),
@@ -128,8 +127,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/retention",
-    tag = "communities",
-    params(CommunityPath),
     responses((
         status = 200,
         description = "The retention periods, upcoming erasures and any hold",
@@ -160,9 +157,6 @@ fn show_retention(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/retention/hold",
-    tag = "communities",
-    params(CommunityPath),
-    request_body = NewErasureHold,
     responses((status = 204, description = "Erasure is on hold"))
 )]
 fn place_hold(call: StaffCall, body: Body<NewErasureHold>) -> PendingAnswer {
@@ -179,8 +173,6 @@ fn place_hold(call: StaffCall, body: Body<NewErasureHold>) -> PendingAnswer {
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/retention/hold",
-    tag = "communities",
-    params(CommunityPath),
     responses((status = 204, description = "The hold was removed"))
 )]
 fn lift_hold(call: StaffCall) -> PendingAnswer {

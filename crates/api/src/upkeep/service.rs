@@ -61,7 +61,7 @@ struct OfflinePage {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         show_service: Public,
     });
 }
@@ -70,7 +70,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/service",
-    tag = "public",
     operation_id = "shown",
     responses((status = 200, description = "Information about the service", body = ServiceInfo))
 )]

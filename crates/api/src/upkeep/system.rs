@@ -93,7 +93,7 @@ struct TestMessageResult {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "system", {
         show_checks: Access::operator().read_only(),
         send_test_message: Access::operator(),
     });
@@ -106,8 +106,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/system/checks",
-    tag = "system",
-    params(ChecksQuery),
     responses((status = 200, description = "The results of the checks", body = SystemReport))
 )]
 async fn show_checks(call: StaffCall<Caller>, query: QueryParams<ChecksQuery>) -> Answer {
@@ -134,8 +132,6 @@ async fn show_checks(call: StaffCall<Caller>, query: QueryParams<ChecksQuery>) -
 #[utoipa::path(
     post,
     path = "/api/v1/system/test-messages",
-    tag = "system",
-    request_body = TestMessageInput,
     responses((
         status = 200,
         description = "The code, or why nothing was sent",

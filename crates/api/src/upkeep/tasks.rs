@@ -13,9 +13,7 @@ use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::tasks::CommunityTask;
-use yepiao_server::{
-    Access, CommunityPath, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::{Access, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339};
 use yepiao_store::TextEnum as _;
 
 /// A community's pending tasks and ongoing activities.
@@ -223,7 +221,7 @@ impl From<tasks::CommunityTasks> for CommunityTasks {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "communities", {
         list_tasks: Access::community(Permission::See).read_only(),
     });
 }
@@ -237,8 +235,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/tasks",
-    tag = "communities",
-    params(CommunityPath),
     responses((status = 200, description = "The tasks, and what is under way", body = CommunityTasks))
 )]
 fn list_tasks(call: StaffCall) -> PendingAnswer {

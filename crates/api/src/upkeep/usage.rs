@@ -192,7 +192,7 @@ impl ListRow for UsageRow {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "system", {
         show_usage: Access::operator().read_only(),
         list_community_usage: Access::operator().read_only(),
         set_limit: Access::operator(),
@@ -205,8 +205,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/system/usage",
-    tag = "system",
-    params(MonthQuery),
     responses((status = 200, description = "Usage and limits", body = ServiceUsage))
 )]
 fn show_usage(call: StaffCall<Caller>, query: QueryParams<MonthQuery>) -> PendingAnswer {
@@ -243,9 +241,7 @@ fn show_usage(call: StaffCall<Caller>, query: QueryParams<MonthQuery>) -> Pendin
 #[utoipa::path(
     get,
     path = "/api/v1/system/usage/communities",
-    tag = "system",
     operation_id = "list_estate_usage",
-    params(MonthQuery, ListQuery<UsageRow>),
     responses((
         status = 200,
         description = "A page of communities",
@@ -306,8 +302,6 @@ fn list_community_usage(
 #[utoipa::path(
     post,
     path = "/api/v1/system/limits",
-    tag = "system",
-    request_body = LimitInput,
     responses((status = 204, description = "Set"))
 )]
 fn set_limit(call: StaffCall<Caller>, body: Body<LimitInput>) -> PendingAnswer {

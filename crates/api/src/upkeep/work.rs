@@ -276,7 +276,7 @@ impl From<CommunityBacklogs> for CommunityWork {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "me", {
         list_work: Access::account().read_only(),
     });
 }
@@ -288,9 +288,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/work",
-    tag = "me",
     operation_id = "list_work",
-    params(WorkQuery),
     responses((
         status = 200,
         description = "The tasks, grouped by community and poll",

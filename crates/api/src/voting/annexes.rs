@@ -9,14 +9,12 @@ use yepiao_flows::governance::take_downs;
 use yepiao_flows::voting::annexes;
 use yepiao_server::http::download::send_annex;
 use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Answer, Call, CommunityPath, PathParams, Public, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, Answer, Call, PathParams, Public, Router, StaffCall, add_routes};
 use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::ids::PollId;
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         upload_annex: Access::community(Permission::Prepare),
         download_annex: Access::community(Permission::See).read_only(),
         download_public_annex: Public,
@@ -61,8 +59,6 @@ struct AnnexFile {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/annexes",
-    tag = "polls",
-    params(CommunityPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -87,8 +83,6 @@ async fn upload_annex(call: StaffCall, payload: Payload) -> Answer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/annexes/{sha256}",
-    tag = "polls",
-    params(CommunityPath, AnnexPath),
     responses((
         status = 200,
         description = "The file",
@@ -113,10 +107,7 @@ async fn download_annex(call: StaffCall, path: PathParams<AnnexPath>) -> Answer 
     get,
     path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
     tag = "public",
-    params(
-        PublicAnnexPath,
-        ("Range" = Option<String>, Header, description = "A single range of bytes")
-    ),
+    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses(
         (
             status = 200,

@@ -13,7 +13,7 @@ use yepiao_server::{
 use zeroize::Zeroizing;
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         deliver_links: Public,
         count_registrations: Public,
     });
@@ -60,9 +60,6 @@ struct RegistrationCounts {
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/ballot-links",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = LinkRequest,
     responses((status = 200, description = "The links", body = DeliveredLinks))
 )]
 async fn deliver_links(
@@ -94,7 +91,6 @@ async fn deliver_links(
     get,
     path = "/api/v1/public/polls/{poll}/registrations",
     tag = "public",
-    params(PublicPollPath),
     responses((status = 200, description = "The counts", body = RegistrationCounts))
 )]
 fn count_registrations(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {

@@ -14,8 +14,8 @@ use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_server::views::MANDATE_KIND_LABELS;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::{
-    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams,
-    Rfc3339, Router, StaffCall, add_routes,
+    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router,
+    StaffCall, add_routes,
 };
 use yepiao_store::ids::{MandateId, PollId};
 use yepiao_store::voting::mandate::MandateKind;
@@ -26,7 +26,7 @@ use crate::list::{
 };
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "papers", {
         list_mandates: Access::poll(Permission::SeeMandates).read_only(),
         record_mandate: Access::poll(Permission::HandOverPapers),
         withdraw_mandate: Access::poll(Permission::HandOverPapers),
@@ -241,8 +241,6 @@ impl ListRow for Mandate {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/mandates",
-    tag = "papers",
-    params(PollPath, ListQuery<Mandate>),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -270,9 +268,6 @@ fn list_mandates(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/mandates",
-    tag = "papers",
-    params(PollPath),
-    request_body = NewMandate,
     responses((status = 201, description = "Recorded", body = MandateView))
 )]
 fn record_mandate(
@@ -296,8 +291,6 @@ fn record_mandate(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}",
-    tag = "papers",
-    params(CommunityPath, MandatePath),
     responses((status = 204, description = "Withdrawn"))
 )]
 fn withdraw_mandate(call: StaffCall, path: PathParams<MandatePath>) -> PendingAnswer {

@@ -14,7 +14,7 @@ use yepiao_server::{
 use yepiao_store::ids::LateOwnerId;
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "claims", {
         list_owner_changes: Access::community(Permission::SeeClaims),
         review_owner_change: Access::community(Permission::DecideClaims),
     });
@@ -58,8 +58,6 @@ struct OwnerChangeReview {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/owner-changes/look",
-    tag = "claims",
-    params(PollPath),
     responses((status = 200, description = "The waiting changes", body = OwnerChanges))
 )]
 fn list_owner_changes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -85,9 +83,6 @@ fn list_owner_changes(call: StaffCall, path: PathParams<PollPath>) -> PendingAns
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/owner-changes/review",
-    tag = "claims",
-    params(PollPath),
-    request_body = OwnerChangeReview,
     responses((status = 204, description = "Recorded"))
 )]
 fn review_owner_change(

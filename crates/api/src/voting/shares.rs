@@ -19,7 +19,7 @@ use yepiao_server::{
 };
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         list_public_shares: Public,
         list_shares: Access::community(Permission::SeeRoll).read_only(),
         print_shares: Access::community(Permission::SeeRoll),
@@ -59,7 +59,6 @@ fn load_table(
     path = "/api/v1/public/polls/{poll}/shares",
     tag = "public",
     operation_id = "shares",
-    params(PublicPollPath, VotersQuery),
     responses((
         status = 200,
         description = "A page, by building, stairwell and room",
@@ -106,8 +105,6 @@ fn list_public_shares(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/shares",
-    tag = "polls",
-    params(PollPath, PageQuery),
     responses((
         status = 200,
         description = "A page, by building, stairwell and room",
@@ -134,8 +131,6 @@ fn list_shares(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/shares/sheet",
-    tag = "polls",
-    params(PollPath, FinalSumQuery),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 fn print_shares(
@@ -155,8 +150,6 @@ fn print_shares(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/shares/workbook",
-    tag = "polls",
-    params(PollPath, FinalSumQuery),
     responses((
         status = 200,
         description = "A spreadsheet",

@@ -12,20 +12,20 @@ use std::rc::Rc;
 use actix_web::dev::Payload;
 use actix_web::http::Method;
 use actix_web::{FromRequest, Handler, HttpRequest, HttpResponse, Resource, guard, web};
-use utoipa::openapi::{HttpMethod, OpenApi};
+use utoipa::openapi::{HttpMethod, OpenApi, Paths, RefOr, Schema};
 use utoipa_actix_web::OpenApiFactory;
 
 use crate::http::access::{Access, Declaration, Declares, Policy};
 use crate::http::call::Answer;
-use crate::http::document;
+use crate::http::document::{self, Argument, Inputs};
 
 /// Adds handlers to a [`Router`], with the method and path of their `#[utoipa::path]`. Each needs a
-/// declaration of [who may call it](crate::http::access).
+/// declaration of [who may call it](crate::http::access). The tag is for those that name none.
 #[macro_export]
 macro_rules! add_routes {
-    ($router:expr, { $($handler:ident: $declaration:expr),+ $(,)? }) => {
+    ($router:expr, $tag:literal, { $($handler:ident: $declaration:expr),+ $(,)? }) => {
         // For a function `name`, utoipa generates a type `__path_name` with its description.
-        pastey::paste! { $($router.add(&[<__path_ $handler>], $declaration, $handler);)+ }
+        pastey::paste! { $($router.add(&[<__path_ $handler>], $tag, $declaration, $handler);)+ }
     };
 }
 
@@ -54,14 +54,36 @@ struct Route {
 #[derive(Clone)]
 struct RouteDescription {
     factory: &'static dyn OpenApiFactory,
+    default_tag: &'static str,
+    describe_arguments: fn(&mut Inputs),
     declaration: Rc<dyn Declaration>,
     /// Computed on first use, because it takes the route's whole description to find it.
     operation_id: OnceCell<Option<String>>,
 }
 
 impl RouteDescription {
+    /// Returns the route's operations, and adds the schemas that they refer to.
+    fn describe(&self, schemas: &mut Vec<(String, RefOr<Schema>)>) -> Paths {
+        let mut inputs = Inputs::default();
+        (self.describe_arguments)(&mut inputs);
+
+        let mut paths = self.factory.paths();
+        for (path, item) in &mut paths.paths {
+            for (_, slot) in document::operation_slots(item) {
+                let Some(operation) = slot else { continue };
+                operation.tags.get_or_insert_with(|| vec![self.default_tag.to_owned()]);
+                inputs.add_to(path, operation);
+            }
+        }
+        document::describe_access(&mut paths, self.declaration.find_policy());
+
+        schemas.extend(inputs.into_schemas());
+        self.factory.schemas(schemas);
+        paths
+    }
+
     fn build_operation_id(&self, method: &Method) -> Option<String> {
-        let mut item = self.factory.paths().paths.into_values().next()?;
+        let mut item = self.describe(&mut Vec::new()).paths.into_values().next()?;
         let slots = document::operation_slots(&mut item);
         let (_, operation) = slots.into_iter().find(|(slot_method, _)| slot_method == method)?;
 
@@ -100,14 +122,20 @@ impl Router {
     pub fn add<D, Args>(
         &mut self,
         factory: &'static D,
+        default_tag: &'static str,
         declaration: impl Declares<Args>,
         handler: impl Handler<Args, Output = Answer>,
     ) where
         D: utoipa::Path + OpenApiFactory,
-        Args: FromRequest + 'static,
+        Args: FromRequest + Argument + 'static,
     {
-        let declaration = Rc::new(declaration);
-        let description = RouteDescription { factory, declaration, operation_id: OnceCell::new() };
+        let description = RouteDescription {
+            factory,
+            default_tag,
+            describe_arguments: Args::describe,
+            declaration: Rc::new(declaration),
+            operation_id: OnceCell::new(),
+        };
         self.add_methods(description, &D::methods(), &D::path(), &box_handler(handler));
     }
 
@@ -148,12 +176,8 @@ impl Router {
     /// Adds the paths and schemas of the routes to `document` and returns it.
     pub fn add_to_openapi(&self, mut document: OpenApi) -> OpenApi {
         let mut schemas = Vec::new();
-        for RouteDescription { factory, declaration, .. } in &self.descriptions {
-            let mut paths = factory.paths();
-            document::describe_access(&mut paths, declaration.find_policy());
-
-            document.paths.merge(paths);
-            factory.schemas(&mut schemas);
+        for description in &self.descriptions {
+            document.paths.merge(description.describe(&mut schemas));
         }
         document.components.get_or_insert_default().schemas.extend(schemas);
         document

@@ -20,7 +20,7 @@ use yepiao_store::ids::CommunityId;
 use crate::governance::board::views::EntryPath;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         show_board_checkpoint: Public,
         show_board_log: Public,
         download_entry_evidence: Public,
@@ -70,8 +70,6 @@ struct BoardLeaves {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/checkpoint",
-    tag = "public",
-    params(CommunityPath),
     responses((status = 200, description = "The signed checkpoint", body = BoardCheckpoint))
 )]
 fn show_board_checkpoint(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -88,8 +86,6 @@ fn show_board_checkpoint(call: Call, path: PathParams<CommunityPath>) -> Pending
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/log",
-    tag = "public",
-    params(CommunityPath),
     responses((status = 200, description = "The log", body = BoardLeaves))
 )]
 fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -114,8 +110,6 @@ fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/evidence",
-    tag = "public",
-    params(EntryPath),
     responses((
         status = 200,
         description = "A ZIP archive",

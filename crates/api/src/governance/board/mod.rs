@@ -36,7 +36,7 @@ const MAX_ENTRY_BYTES: usize = 256 * 1024;
 const MAX_NUMBERS_SHOWN: usize = 10;
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "notices", {
         list_board: Access::community(Permission::See).read_only(),
         post_entry: Access::community(Permission::Prepare),
         preview_entry: Access::community(Permission::Prepare).changing_nothing(),
@@ -218,8 +218,6 @@ struct ApprovedProject {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/board",
-    tag = "notices",
-    params(CommunityPath, BoardQuery),
     responses((
         status = 200,
         description = "A page, newest first",
@@ -237,9 +235,6 @@ fn list_board(call: StaffCall, query: QueryParams<BoardQuery>) -> PendingAnswer 
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/board",
-    tag = "notices",
-    params(CommunityPath),
-    request_body = NewBoardEntry,
     responses((
         status = 201,
         description = "Posted",
@@ -270,9 +265,6 @@ fn post_entry(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/board/preview",
-    tag = "notices",
-    params(CommunityPath),
-    request_body = BoardWords,
     responses((status = 200, description = "What was found", body = BoardPreview))
 )]
 fn preview_entry(call: StaffCall, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> PendingAnswer {
@@ -291,8 +283,6 @@ fn preview_entry(call: StaffCall, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> Pe
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/board/defaults",
-    tag = "notices",
-    params(CommunityPath),
     responses((status = 200, description = "Default values for a new entry", body = BoardDefaults))
 )]
 fn show_board_defaults(call: StaffCall) -> PendingAnswer {
@@ -343,8 +333,6 @@ fn show_board_defaults(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/board/poster",
-    tag = "notices",
-    params(CommunityPath),
     responses((
         status = 200,
         description = "HTML, one A4 page",
@@ -364,8 +352,6 @@ fn print_stair_poster(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/board/{entry}",
-    tag = "notices",
-    params(EntryPath),
     responses((status = 200, description = "The entry", body = BoardEntry))
 )]
 fn show_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {
@@ -379,8 +365,6 @@ fn show_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/board/{entry}/print",
-    tag = "notices",
-    params(EntryPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 fn print_entry(call: StaffCall, path: PathParams<EntryPath>) -> PendingAnswer {

@@ -27,7 +27,7 @@ use crate::governance::board::views::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         list_communities: Public,
         show_community: Public,
         list_public_board: Public,
@@ -156,9 +156,7 @@ struct CommunityPoll {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities",
-    tag = "public",
     operation_id = "list_estates",
-    params(SearchQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -183,9 +181,7 @@ fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswe
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}",
-    tag = "public",
     operation_id = "show_estate",
-    params(CommunityPath),
     responses((status = 200, description = "The community", body = PublicCommunity))
 )]
 fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -237,8 +233,6 @@ fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board",
-    tag = "public",
-    params(CommunityPath, BoardQuery),
     responses((
         status = 200,
         description = "A page, newest first",
@@ -260,8 +254,6 @@ fn list_public_board(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}",
-    tag = "public",
-    params(EntryPath),
     responses((status = 200, description = "The entry", body = BoardEntry))
 )]
 fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
@@ -278,8 +270,6 @@ fn show_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/frozen",
-    tag = "public",
-    params(EntryPath),
     responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object))
 )]
 fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
@@ -293,8 +283,6 @@ fn download_frozen_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnsw
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/print",
-    tag = "public",
-    params(EntryPath),
     responses((
         status = 200,
         description = "An HTML page with a print button",
@@ -322,8 +310,6 @@ fn print_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer 
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/shares",
-    tag = "public",
-    params(EntryPath, VotersQuery),
     responses((
         status = 200,
         description = "A page, ordered by building, stairwell and room",
@@ -364,11 +350,7 @@ fn list_final_shares(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}",
-    tag = "public",
-    params(
-        EntryAnnexPath,
-        ("Range" = Option<String>, Header, description = "A single range of bytes")
-    ),
+    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses(
         (
             status = 200,

@@ -19,7 +19,7 @@ struct ReplyApproval {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "issues", {
         approve_issue_reply: Access::community(Permission::HandleIssues),
     });
 }
@@ -31,9 +31,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/issues/{issue}/approvals",
-    tag = "issues",
-    params(IssuePath),
-    request_body = ReplyApproval,
     responses((status = 204, description = "The reply no longer awaits approval"))
 )]
 fn approve_issue_reply(

@@ -6,8 +6,8 @@ use yepiao_flows::Permission;
 use yepiao_flows::governance::issues::company;
 use yepiao_server::http::reply;
 use yepiao_server::{
-    Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
-    Router, StaffCall, add_routes,
+    Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, StaffCall,
+    add_routes,
 };
 use yepiao_store::accounts::company_staff::CompanyAccount;
 use yepiao_store::ids::AccountId;
@@ -30,7 +30,7 @@ struct CompanyStaffMember {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "staff", {
         list_company_staff: Access::community(Permission::SeeStaff).read_only(),
         remove_company_staff: Access::community(Permission::Staff),
     });
@@ -42,8 +42,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/company-staff",
-    tag = "staff",
-    params(CommunityPath, PageQuery),
     responses((
         status = 200,
         description = "A page, ordered by account",
@@ -70,8 +68,6 @@ fn list_company_staff(call: StaffCall, page: QueryParams<PageQuery>) -> PendingA
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/company-staff/{account}",
-    tag = "staff",
-    params(CommunityPath, CompanyAccountPath),
     responses((status = 204, description = "Removed"))
 )]
 fn remove_company_staff(call: StaffCall, path: PathParams<CompanyAccountPath>) -> PendingAnswer {

@@ -14,8 +14,8 @@ use yepiao_server::http::reply;
 use yepiao_server::views::law::DueDay;
 use yepiao_server::views::own_statements::HeldReply;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Result, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
+    Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::ids::{FileId, NamedListId};
@@ -151,7 +151,7 @@ struct NewIssueLink {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "issues", {
         list_issues: Access::issues().read_only(),
         show_issue: Access::issues().read_only(),
         look_at_issue: Access::issues(),
@@ -181,8 +181,6 @@ fn respond_with_issue(ctx: &mut Context<'_>, access: &IssueAccess, row: Issue) -
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/issues",
-    tag = "issues",
-    params(CommunityPath, IssueQuery),
     responses((status = 200, description = "A page, newest first", body = StaffIssuePage))
 )]
 fn list_issues(call: StaffCall<IssueAccess>, query: QueryParams<IssueQuery>) -> PendingAnswer {
@@ -212,8 +210,6 @@ fn list_issues(call: StaffCall<IssueAccess>, query: QueryParams<IssueQuery>) -> 
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/issues/{issue}",
-    tag = "issues",
-    params(IssuePath),
     responses((
         status = 200,
         description = "The issue",
@@ -235,8 +231,6 @@ fn show_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> Pend
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/issues/{issue}/look",
-    tag = "issues",
-    params(IssuePath),
     responses((status = 200, description = "The reporter's details and text", body = IssueDetails))
 )]
 fn look_at_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> PendingAnswer {
@@ -265,8 +259,6 @@ fn look_at_issue(call: StaffCall<IssueAccess>, path: PathParams<IssuePath>) -> P
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/issues/{issue}/photos/{picture}",
-    tag = "issues",
-    params(CommunityPath, IssuePhotoPath),
     responses((
         status = 200,
         description = "The photo",
@@ -298,12 +290,7 @@ async fn download_issue_photo(
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/issues/{issue}/assignment",
-    tag = "issues",
-    params(
-        IssuePath,
-        ("If-Match" = String, Header, description = "The issue's version, in quotation marks")
-    ),
-    request_body = IssueAssignment,
+    params(("If-Match" = String, Header, description = "The issue's version, in quotation marks")),
     responses((
         status = 200,
         description = "Assigned",
@@ -339,9 +326,6 @@ fn assign_issue(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/issues/{issue}/replies",
-    tag = "issues",
-    params(IssuePath),
-    request_body = NewIssueReply,
     responses((
         status = 200,
         description = "Stored",
@@ -368,9 +352,6 @@ fn reply_to_issue(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/issues/{issue}/links",
-    tag = "issues",
-    params(IssuePath),
-    request_body = NewIssueLink,
     responses((status = 200, description = "Linked", body = StaffIssue, headers(("ETag" = String))))
 )]
 fn link_issue(

@@ -22,7 +22,7 @@ struct OwnIssues {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "issues", {
         list_own_issues: Public,
         add_to_issue: Public,
     });
@@ -35,8 +35,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/owner/issues",
-    tag = "issues",
-    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
     responses((
         status = 200,
         description = "The issues, including your original text",
@@ -62,9 +61,7 @@ fn list_own_issues(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/issues/{issue}/additions",
-    tag = "issues",
-    params(IssuePath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    request_body = NewAddition,
+    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
     responses((status = 204, description = "Stored"))
 )]
 async fn add_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewAddition>) -> Answer {

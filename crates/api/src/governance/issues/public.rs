@@ -90,7 +90,7 @@ struct PublicIssues {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "issues", {
         list_public_issues: Public,
         raise_issue: Public,
         show_public_issue: Public,
@@ -104,8 +104,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/issues",
-    tag = "issues",
-    params(CommunityPath, PublicIssueQuery),
     responses((status = 200, description = "A page, newest first", body = PublicIssues))
 )]
 fn list_public_issues(
@@ -143,16 +141,12 @@ fn list_public_issues(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/issues/{issue}",
-    tag = "issues",
-    params(
-        IssuePath,
-        (
-            "Yepiao-Secret" = Option<String>,
-            Header,
-            nullable = false,
-            description = "The issue's secret, to read the replies that await approval"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = Option<String>,
+        Header,
+        nullable = false,
+        description = "The issue's secret, to read the replies that await approval"
+    )),
     responses((status = 200, description = "The issue", body = PublicIssue))
 )]
 fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
@@ -171,17 +165,12 @@ fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/issues",
-    tag = "issues",
-    request_body = IssueBody,
-    params(
-        CommunityPath,
-        (
-            "Yepiao-Secret" = Option<String>,
-            Header,
-            nullable = false,
-            description = "An owner's pass, to raise it as that owner"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = Option<String>,
+        Header,
+        nullable = false,
+        description = "An owner's pass, to raise it as that owner"
+    )),
     responses((status = 201, description = "Number and secret", body = RaisedIssue))
 )]
 async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<IssueBody>) -> Answer {
@@ -207,8 +196,7 @@ async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<Iss
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/issues/{issue}/photos",
-    tag = "issues",
-    params(IssuePath, ("Yepiao-Secret" = String, Header, description = "The issue's secret")),
+    params(("Yepiao-Secret" = String, Header, description = "The issue's secret")),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",

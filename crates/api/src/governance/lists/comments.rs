@@ -9,8 +9,8 @@ use yepiao_server::http::reply;
 use yepiao_server::views::lists::ListPath;
 use yepiao_server::views::take_downs::TakeDownMark;
 use yepiao_server::{
-    Access, Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
-    StaffCall, add_routes, to_rfc3339,
+    Access, Answer, Body, Call, PathParams, PendingAnswer, Public, Rfc3339, Router, StaffCall,
+    add_routes, to_rfc3339,
 };
 use yepiao_store::ids::NamedListId;
 
@@ -118,7 +118,7 @@ struct CommentPath {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "lists", {
         list_comments: Access::community(Permission::SeeLines),
         answer_comment: Access::community(Permission::AnswerObjections),
         list_public_comments: Public,
@@ -131,8 +131,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/comments",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The comments", body = ListComments))
 )]
 async fn list_comments(call: StaffCall, path: PathParams<ListPath>) -> Answer {
@@ -150,9 +148,6 @@ async fn list_comments(call: StaffCall, path: PathParams<ListPath>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/comments/{comment}/answer",
-    tag = "lists",
-    params(CommunityPath, CommentPath),
-    request_body = NewListCommentAnswer,
     responses((status = 200, description = "Answered", body = ListComment))
 )]
 fn answer_comment(
@@ -175,8 +170,6 @@ fn answer_comment(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/comments",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The comments", body = ListComments))
 )]
 fn list_public_comments(call: Call, path: PathParams<ListPath>) -> PendingAnswer {

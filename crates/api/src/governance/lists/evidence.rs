@@ -51,7 +51,7 @@ struct ListRestore {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "lists", {
         download_public_evidence: Public,
         download_full_evidence: Access::community(Permission::SeeLines),
         show_receipt_status: Public,
@@ -66,8 +66,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/evidence.zip",
-    tag = "lists",
-    params(ListPath),
     responses((
         status = 200,
         description = "A ZIP archive",
@@ -92,8 +90,6 @@ async fn download_public_evidence(call: Call, path: PathParams<ListPath>) -> Ans
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/evidence.zip",
-    tag = "lists",
-    params(ListPath),
     responses((
         status = 200,
         description = "A ZIP archive",
@@ -116,15 +112,11 @@ async fn download_full_evidence(call: StaffCall, path: PathParams<ListPath>) -> 
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/receipt-status",
-    tag = "lists",
-    params(
-        CommunityPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The receipt's whole note, in base64url without padding"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The receipt's whole note, in base64url without padding"
+    )),
     responses((
         status = 200,
         description = "The stored hashes for the receipt",

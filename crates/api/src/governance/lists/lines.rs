@@ -19,8 +19,8 @@ use yepiao_server::views::lists::{ListPath, parse_answers, to_answer_fields};
 use yepiao_server::views::receipts::ListReceipt;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, PathParams, PendingAnswer, QueryParams, Rfc3339, Router,
-    StaffCall, add_routes, to_rfc3339,
+    Access, Answer, Body, PathParams, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall,
+    add_routes, to_rfc3339,
 };
 use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
@@ -368,7 +368,7 @@ struct ScanPath {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "lists", {
         list_households: Access::community(Permission::LookAtOwners),
         enter_line: Access::community(Permission::EnterLines),
         list_lines: Access::community(Permission::SeeLines),
@@ -385,8 +385,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/households",
-    tag = "lists",
-    params(ListPath, HouseholdQuery),
     responses((status = 200, description = "The voters", body = ListHouseholds))
 )]
 fn list_households(
@@ -418,9 +416,6 @@ fn list_households(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/lines",
-    tag = "lists",
-    params(ListPath),
-    request_body = NewListLine,
     responses((status = 200, description = "The response is stored", body = LineEntryResult))
 )]
 fn enter_line(
@@ -453,8 +448,6 @@ fn enter_line(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/lines",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The responses", body = ListLines))
 )]
 async fn list_lines(call: StaffCall, path: PathParams<ListPath>) -> Answer {
@@ -475,8 +468,6 @@ async fn list_lines(call: StaffCall, path: PathParams<ListPath>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/scans",
-    tag = "lists",
-    params(ListPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -502,8 +493,6 @@ async fn upload_scan(call: StaffCall, path: PathParams<ListPath>, payload: Paylo
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/scans",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The scans", body = ListScans))
 )]
 fn list_scans(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
@@ -519,8 +508,6 @@ fn list_scans(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/scans/{scan}",
-    tag = "lists",
-    params(CommunityPath, ScanPath),
     responses((
         status = 200,
         description = "The file",

@@ -121,7 +121,7 @@ struct ListCancellation {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "lists", {
         list_lists: Access::community(Permission::See).read_only(),
         create_list: Access::community(Permission::Prepare),
         show_list: Access::community(Permission::See).read_only(),
@@ -171,8 +171,6 @@ fn respond_with_lists(ctx: &mut Context<'_>, lists: &[NamedList]) -> Result<Repl
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists",
-    tag = "lists",
-    params(CommunityPath),
     responses((status = 200, description = "The lists", body = NamedLists))
 )]
 async fn list_lists(call: StaffCall, path: PathParams<CommunityPath>) -> Answer {
@@ -191,9 +189,6 @@ async fn list_lists(call: StaffCall, path: PathParams<CommunityPath>) -> Answer 
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists",
-    tag = "lists",
-    params(CommunityPath),
-    request_body = NewNamedList,
     responses((
         status = 201,
         description = "The draft",
@@ -214,8 +209,6 @@ fn create_list(call: StaffCall, body: Body<NewNamedList, LARGE_BODY_LIMIT>) -> P
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The list", body = ListView, headers(("ETag" = String))))
 )]
 async fn show_list(call: StaffCall, path: PathParams<ListPath>) -> Answer {
@@ -231,12 +224,7 @@ async fn show_list(call: StaffCall, path: PathParams<ListPath>) -> Answer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/lists/{list}",
-    tag = "lists",
-    params(
-        ListPath,
-        ("If-Match" = String, Header, description = "The list's version, in quotation marks")
-    ),
-    request_body = NewNamedList,
+    params(("If-Match" = String, Header, description = "The list's version, in quotation marks")),
     responses((status = 200, description = "Changed", body = ListView, headers(("ETag" = String))))
 )]
 fn update_list(
@@ -261,8 +249,6 @@ fn update_list(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/lists/{list}",
-    tag = "lists",
-    params(ListPath),
     responses((status = 204, description = "Deleted"))
 )]
 fn delete_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
@@ -280,8 +266,6 @@ fn delete_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/publish",
-    tag = "lists",
-    params(ListPath),
     responses((
         status = 200,
         description = "Published",
@@ -307,8 +291,6 @@ fn publish_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/close",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "Closed", body = ListView, headers(("ETag" = String))))
 )]
 fn close_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
@@ -327,9 +309,6 @@ fn close_list(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/cancel",
-    tag = "lists",
-    params(ListPath),
-    request_body = ListCancellation,
     responses((
         status = 200,
         description = "Cancelled",
@@ -355,8 +334,6 @@ fn cancel_list(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/progress",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The totals", body = TotalsView))
 )]
 fn show_progress(call: StaffCall, path: PathParams<ListPath>) -> PendingAnswer {

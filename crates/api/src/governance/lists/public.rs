@@ -131,7 +131,7 @@ impl From<Participation> for MyParticipation {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "lists", {
         list_public_lists: Public,
         show_public_list: Public,
         download_list_annex: Public,
@@ -144,8 +144,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists",
-    tag = "lists",
-    params(CommunityPath),
     responses((status = 200, description = "The lists", body = NamedLists))
 )]
 async fn list_public_lists(call: Call, path: PathParams<CommunityPath>) -> Answer {
@@ -161,8 +159,6 @@ async fn list_public_lists(call: Call, path: PathParams<CommunityPath>) -> Answe
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The list", body = ListView))
 )]
 async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
@@ -178,11 +174,7 @@ async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
-    tag = "lists",
-    params(
-        ListAnnexPath,
-        ("Range" = Option<String>, Header, description = "A single range of bytes")
-    ),
+    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses(
         (
             status = 200,
@@ -213,8 +205,7 @@ async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Ans
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/own",
-    tag = "lists",
-    params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
     responses((
         status = 200,
         description = "The owner's flats, latest response and comments",
@@ -244,9 +235,7 @@ fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/lists/{list}/own",
-    tag = "lists",
-    params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    request_body = NewResponse,
+    params(("Yepiao-Secret" = String, Header, description = "The owner's pass")),
     responses((
         status = 200,
         description = "The owner's flats, latest response and comments",

@@ -122,7 +122,7 @@ impl From<FlatShare> for ListFlat {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "lists", {
         show_list_shares: Access::community(Permission::SeeLines),
         save_list_shares: Access::community(Permission::Prepare),
         show_public_list_shares: Public,
@@ -135,8 +135,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/shares",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The flats", body = CostShareForm))
 )]
 async fn show_list_shares(call: StaffCall, path: PathParams<ListPath>) -> Answer {
@@ -160,9 +158,6 @@ async fn show_list_shares(call: StaffCall, path: PathParams<ListPath>) -> Answer
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/shares",
-    tag = "lists",
-    params(ListPath),
-    request_body = NewListShares,
     responses((status = 200, description = "The published shares", body = PublicListShares))
 )]
 fn save_list_shares(
@@ -192,8 +187,6 @@ fn save_list_shares(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/shares",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The shares", body = PublicListShares))
 )]
 fn show_public_list_shares(call: Call, path: PathParams<ListPath>) -> PendingAnswer {

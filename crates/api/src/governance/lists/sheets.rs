@@ -38,7 +38,7 @@ enum ListSheetName {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "lists", {
         print_list_sheet: Access::community(Permission::See).described_as(Callers::With(Permission::SeeLines)).except("For the notice and the form", &[Permission::See]),
         export_list_table: Access::community(Permission::SeeLines),
     });
@@ -79,8 +79,6 @@ fn render_sheet(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/sheets/{sheet}",
-    tag = "lists",
-    params(ListSheetPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_list_sheet(call: StaffCall, path: PathParams<ListSheetPath>) -> Answer {
@@ -105,8 +103,6 @@ async fn print_list_sheet(call: StaffCall, path: PathParams<ListSheetPath>) -> A
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/table.xlsx",
-    tag = "lists",
-    params(ListPath),
     responses((
         status = 200,
         description = "A spreadsheet",

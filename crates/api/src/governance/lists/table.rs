@@ -61,7 +61,7 @@ impl From<TableRow> for ListTableRow {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "lists", {
         show_table: Access::community(Permission::SeeLines),
         download_table: Access::community(Permission::SeeLines),
     });
@@ -88,8 +88,6 @@ async fn load_table_and_log_access(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/table",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The table", body = ListTable))
 )]
 async fn show_table(call: StaffCall, path: PathParams<ListPath>) -> Answer {
@@ -104,8 +102,6 @@ async fn show_table(call: StaffCall, path: PathParams<ListPath>) -> Answer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/table.csv",
-    tag = "lists",
-    params(ListPath),
     responses((status = 200, description = "The file", body = String, content_type = "text/csv"))
 )]
 async fn download_table(call: StaffCall, path: PathParams<ListPath>) -> Answer {

@@ -18,13 +18,13 @@ use yepiao_flows::{Error, Permission, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::render::print::minutes::render_minutes;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Router, StaffCall, add_routes,
+    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
+    StaffCall, add_routes,
 };
 use yepiao_store::ids::{FileId, MeetingId};
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "meetings", {
         list_meetings: Access::community(Permission::SeeFiling).read_only(),
         create_meeting: Access::community(Permission::Prepare),
         show_meeting_attendance: Access::community(Permission::SeeFiling).read_only(),
@@ -153,8 +153,6 @@ struct MeetingCancellation {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/meetings",
-    tag = "meetings",
-    params(CommunityPath, PageQuery),
     responses((
         status = 200,
         description = "A page, latest date first",
@@ -178,9 +176,6 @@ fn list_meetings(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/meetings",
-    tag = "meetings",
-    params(CommunityPath),
-    request_body = MeetingPlan,
     responses((
         status = 201,
         description = "Drafted",
@@ -199,8 +194,6 @@ fn create_meeting(call: StaffCall, body: Body<MeetingPlan>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/meetings/attendance",
-    tag = "meetings",
-    params(CommunityPath),
     responses((
         status = 200,
         description = "The attendance of each member",
@@ -243,8 +236,6 @@ fn show_meeting_attendance(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/meetings/{meeting}",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath),
     responses((
         status = 200,
         description = "The meeting",
@@ -263,9 +254,7 @@ fn show_meeting(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/meetings/{meeting}",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
-    request_body = MeetingPlan,
+    params(("If-Match" = String, Header, description = "The meeting's latest ETag")),
     responses((
         status = 200,
         description = "Changed",
@@ -290,8 +279,6 @@ fn update_meeting(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/meetings/{meeting}",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath),
     responses((status = 204, description = "Deleted"))
 )]
 fn discard_meeting(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer {
@@ -307,8 +294,7 @@ fn discard_meeting(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAns
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/meetings/{meeting}/agenda",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
+    params(("If-Match" = String, Header, description = "The meeting's latest ETag")),
     responses((
         status = 200,
         description = "Posted",
@@ -328,9 +314,6 @@ fn post_meeting_agenda(call: StaffCall, path: PathParams<MeetingPath>) -> Pendin
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/meetings/{meeting}/cancel",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath),
-    request_body = MeetingCancellation,
     responses((
         status = 200,
         description = "Cancelled",
@@ -356,9 +339,7 @@ fn cancel_meeting(
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
-    request_body = MeetingMinutes,
+    params(("If-Match" = String, Header, description = "The meeting's latest ETag")),
     responses((
         status = 200,
         description = "Entered",
@@ -383,8 +364,6 @@ fn record_meeting(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/meetings/{meeting}/minutes",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath),
     responses((status = 200, description = "A4 pages", body = String, content_type = "text/html"))
 )]
 fn print_meeting_minutes(call: StaffCall, path: PathParams<MeetingPath>) -> PendingAnswer {
@@ -404,8 +383,7 @@ fn print_meeting_minutes(call: StaffCall, path: PathParams<MeetingPath>) -> Pend
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/meetings/{meeting}/notice",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath, ("If-Match" = String, Header, description = "The meeting's latest ETag")),
+    params(("If-Match" = String, Header, description = "The meeting's latest ETag")),
     responses((
         status = 200,
         description = "Posted",
@@ -428,8 +406,6 @@ fn post_meeting_resolutions(call: StaffCall, path: PathParams<MeetingPath>) -> P
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/meetings/{meeting}/scans",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -467,8 +443,6 @@ async fn add_meeting_scan(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}",
-    tag = "meetings",
-    params(CommunityPath, MeetingScanPath),
     responses((
         status = 200,
         description = "The file",
@@ -490,8 +464,6 @@ async fn download_meeting_scan(call: StaffCall, path: PathParams<MeetingScanPath
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/meetings/{meeting}/evidence",
-    tag = "meetings",
-    params(CommunityPath, MeetingPath),
     responses((
         status = 200,
         description = "A ZIP archive",
@@ -512,8 +484,6 @@ async fn download_meeting_evidence(call: StaffCall, path: PathParams<MeetingPath
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}",
-    tag = "meetings",
-    params(CommunityPath, MeetingScanPath),
     responses((status = 204, description = "Deleted"))
 )]
 fn remove_meeting_scan(call: StaffCall, path: PathParams<MeetingScanPath>) -> PendingAnswer {

@@ -103,7 +103,7 @@ struct SignatureEntryResult {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "petitions", {
         request_initiator_code: Public,
         create_initiator_pass: Public,
         resume_initiator: Public,
@@ -126,9 +126,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/initiator/code",
-    tag = "petitions",
-    params(CommunityPath),
-    request_body = InitiatorPhone,
     responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
 )]
 async fn request_initiator_code(
@@ -151,9 +148,6 @@ async fn request_initiator_code(
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/initiator/pass",
-    tag = "petitions",
-    params(CommunityPath),
-    request_body = InitiatorProof,
     responses((status = 201, description = "The pass", body = PetitionPass))
 )]
 async fn create_initiator_pass(
@@ -189,16 +183,12 @@ async fn create_initiator_pass(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/initiator/resume",
-    tag = "petitions",
-    params(
-        CommunityPath,
-        (
-            "Yepiao-Secret" = Option<String>,
-            Header,
-            nullable = false,
-            description = "The owner's pass from a fresh in-person check"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = Option<String>,
+        Header,
+        nullable = false,
+        description = "The owner's pass from a fresh in-person check"
+    )),
     responses((status = 200, description = "The pass, if there is one", body = RememberedInitiator))
 )]
 fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -223,8 +213,6 @@ fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
 #[utoipa::path(
     delete,
     path = "/api/v1/public/communities/{community}/initiator/resume",
-    tag = "petitions",
-    params(CommunityPath),
     responses((status = 204, description = "The cookies are removed"))
 )]
 fn forget_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -241,8 +229,7 @@ fn forget_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/initiator/petitions",
-    tag = "petitions",
-    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 200, description = "The petitions", body = OwnPetitions))
 )]
 fn list_own_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -263,8 +250,7 @@ fn list_own_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAns
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 200, description = "The petition", body = PetitionDetails))
 )]
 fn show_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
@@ -279,8 +265,7 @@ fn show_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswe
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/table",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
@@ -300,8 +285,7 @@ fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((
         status = 200,
         description = "A ZIP archive",
@@ -326,9 +310,7 @@ async fn download_own_evidence(call: Call, path: PathParams<PetitionPath>) -> An
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    request_body = CollectedSignature,
+    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((
         status = 200,
         description = "Whether the signature is new",
@@ -366,8 +348,7 @@ async fn enter_signature(
 #[utoipa::path(
     delete,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures/{signature}",
-    tag = "petitions",
-    params(SignaturePath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 204, description = "The signature no longer counts"))
 )]
 async fn strike_signature(call: Call, path: PathParams<SignaturePath>) -> Answer {
@@ -404,8 +385,7 @@ async fn end_petition(
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 204, description = "Submitted"))
 )]
 async fn hand_in_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
@@ -416,8 +396,7 @@ async fn hand_in_petition(call: Call, path: PathParams<PetitionPath>) -> Answer 
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/abandon",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 204, description = "Abandoned"))
 )]
 async fn abandon_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {

@@ -198,7 +198,7 @@ impl SignatureStatus {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "petitions", {
         list_public_petitions: Public,
         request_opening_code: Public,
         open_petition: Public,
@@ -216,8 +216,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/petitions",
-    tag = "petitions",
-    params(CommunityPath),
     responses((status = 200, description = "Petitions and thresholds", body = PublicPetitions))
 )]
 fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -253,9 +251,6 @@ fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> Pending
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/petition-code",
-    tag = "petitions",
-    params(CommunityPath),
-    request_body = Petitioner,
     responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
 )]
 async fn request_opening_code(
@@ -281,17 +276,12 @@ async fn request_opening_code(
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/petitions",
-    tag = "petitions",
-    params(
-        CommunityPath,
-        (
-            "Yepiao-Secret" = Option<String>,
-            Header,
-            nullable = false,
-            description = "The owner's pass from a fresh in-person check"
-        )
-    ),
-    request_body = PetitionRequest,
+    params((
+        "Yepiao-Secret" = Option<String>,
+        Header,
+        nullable = false,
+        description = "The owner's pass from a fresh in-person check"
+    )),
     responses((
         status = 201,
         description = "The petition's id and the initiator's pass",
@@ -355,8 +345,6 @@ async fn open_petition(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/petitions/{petition}",
-    tag = "petitions",
-    params(PetitionPath),
     responses((status = 200, description = "The petition", body = PetitionView))
 )]
 fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
@@ -370,8 +358,6 @@ fn show_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/petitions/{petition}/sheet",
-    tag = "petitions",
-    params(PetitionPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
@@ -394,9 +380,6 @@ fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAns
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/petitions/{petition}/code",
-    tag = "petitions",
-    params(PetitionPath),
-    request_body = Petitioner,
     responses((status = 202, description = "The code's challenge", body = PetitionChallenge))
 )]
 async fn request_signer_code(
@@ -422,9 +405,6 @@ async fn request_signer_code(
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/petitions/{petition}/pass",
-    tag = "petitions",
-    params(PetitionPath),
-    request_body = PetitionerProof,
     responses((status = 201, description = "The pass", body = PetitionPass))
 )]
 async fn create_signer_pass(
@@ -458,8 +438,7 @@ fn load_for_signer(
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The signer's pass")),
     responses((
         status = 200,
         description = "The status of the owner's signature",
@@ -481,8 +460,7 @@ fn show_own_signature(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
 #[utoipa::path(
     put,
     path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The signer's pass")),
     responses((
         status = 200,
         description = "The status of the owner's signature",
@@ -507,8 +485,7 @@ async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
 #[utoipa::path(
     delete,
     path = "/api/v1/public/communities/{community}/petitions/{petition}/signature",
-    tag = "petitions",
-    params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The signer's pass")),
+    params(("Yepiao-Secret" = String, Header, description = "The signer's pass")),
     responses((
         status = 200,
         description = "The status of the owner's signature",

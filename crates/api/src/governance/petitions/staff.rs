@@ -6,9 +6,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::governance::petitions::{evidence, supervision};
 use yepiao_server::http::reply;
 use yepiao_server::render::print::petitions::render_table;
-use yepiao_server::{
-    Access, Answer, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, Answer, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 
 use crate::governance::petitions::PetitionPath;
 use crate::governance::petitions::views::{PetitionDetails, PetitionView, ViewerRole};
@@ -24,7 +22,7 @@ struct StaffPetitions {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "petitions", {
         list_petitions: Access::community(Permission::SeePetitions).read_only(),
         read_petition: Access::community(Permission::SeePetitioners),
         print_petition: Access::community(Permission::SeePetitioners),
@@ -38,8 +36,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/petitions",
-    tag = "petitions",
-    params(CommunityPath),
     responses((status = 200, description = "The petitions", body = StaffPetitions))
 )]
 fn list_petitions(call: StaffCall) -> PendingAnswer {
@@ -61,8 +57,6 @@ fn list_petitions(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/petitions/{petition}",
-    tag = "petitions",
-    params(PetitionPath),
     responses((status = 200, description = "The petition", body = PetitionDetails))
 )]
 async fn read_petition(call: StaffCall, path: PathParams<PetitionPath>) -> Answer {
@@ -79,8 +73,6 @@ async fn read_petition(call: StaffCall, path: PathParams<PetitionPath>) -> Answe
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/petitions/{petition}/evidence.zip",
-    tag = "petitions",
-    params(PetitionPath),
     responses((
         status = 200,
         description = "A ZIP archive",
@@ -100,8 +92,6 @@ async fn download_petition_evidence(call: StaffCall, path: PathParams<PetitionPa
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/petitions/{petition}/table",
-    tag = "petitions",
-    params(PetitionPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_petition(call: StaffCall, path: PathParams<PetitionPath>) -> Answer {

@@ -45,7 +45,7 @@ struct OwnHandOver {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "terms", {
         print_hand_over: Access::community(Permission::SeeTerm),
         hand_over: Access::community(Permission::KeepTerm),
         list_own_hand_overs: Access::account().read_only(),
@@ -59,8 +59,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/terms/{term}/hand-over/print",
-    tag = "terms",
-    params(TermPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 fn print_hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer {
@@ -85,8 +83,6 @@ fn print_hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/terms/{term}/hand-over",
-    tag = "terms",
-    params(TermPath),
     responses((status = 204, description = "Handed over"))
 )]
 fn hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer {
@@ -103,7 +99,6 @@ fn hand_over(call: StaffCall, path: PathParams<TermPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/me/hand-overs",
-    tag = "terms",
     responses((status = 200, description = "The hand-overs", body = OwnHandOvers))
 )]
 fn list_own_hand_overs(call: StaffCall<Caller>) -> PendingAnswer {

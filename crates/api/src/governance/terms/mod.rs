@@ -25,8 +25,8 @@ use yepiao_server::views::agenda::{Annex, convert_all};
 use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_server::views::rolls::Unit;
 use yepiao_server::{
-    Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
-    Result, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Rfc3339,
+    Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_store::ids::{AccountId, CommunityId, TermId};
 
@@ -228,7 +228,7 @@ fn respond_with_term(
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "terms", {
         list_terms: Access::community(Permission::SeeTerm).read_only(),
         create_term: Access::community(Permission::KeepTerm),
         update_term: Access::community(Permission::KeepTerm),
@@ -248,8 +248,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/terms",
-    tag = "terms",
-    params(CommunityPath, PageQuery),
     responses((status = 200, description = "A page, newest first", body = inline(Page<Term>)))
 )]
 fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
@@ -286,9 +284,6 @@ fn list_terms(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/terms",
-    tag = "terms",
-    params(CommunityPath),
-    request_body = NewTerm,
     responses(
         (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
         (
@@ -324,9 +319,7 @@ fn create_term(call: StaffCall, body: Body<NewTerm>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/terms/{term}",
-    tag = "terms",
-    params(TermPath, ("If-Match" = String, Header, description = "The term's latest ETag")),
-    request_body = TermUpdate,
+    params(("If-Match" = String, Header, description = "The term's latest ETag")),
     responses(
         (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
         (
@@ -366,9 +359,6 @@ fn update_term(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/terms/{term}/members",
-    tag = "terms",
-    params(TermPath),
-    request_body = ElectedMember,
     responses(
         (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
         (
@@ -400,13 +390,7 @@ fn add_member(
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/terms/{term}/members/{member}",
-    tag = "terms",
-    params(
-        CommunityPath,
-        MemberPath,
-        ("If-Match" = String, Header, description = "The term's latest ETag")
-    ),
-    request_body = TermMemberUpdate,
+    params(("If-Match" = String, Header, description = "The term's latest ETag")),
     responses(
         (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
         (
@@ -451,9 +435,6 @@ fn update_member(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/terms/{term}/events",
-    tag = "terms",
-    params(TermPath),
-    request_body = NewTermEvent,
     responses(
         (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
         (
@@ -485,8 +466,6 @@ fn record_event(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/terms/{term}/events/{event}",
-    tag = "terms",
-    params(CommunityPath, EventPath),
     responses(
         (status = 204, description = "Undone"),
         (
@@ -518,9 +497,6 @@ fn withdraw_event(call: StaffCall, path: PathParams<EventPath>) -> PendingAnswer
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/terms/{term}/invitations",
-    tag = "terms",
-    params(TermPath),
-    request_body = NewTermInvitation,
     responses((status = 201, description = "The link", body = TermInvitation))
 )]
 fn invite_member(
@@ -550,9 +526,6 @@ fn invite_member(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/terms/{term}/polls",
-    tag = "terms",
-    params(TermPath),
-    request_body = NewTermPoll,
     responses((
         status = 201,
         description = "A draft",

@@ -8,8 +8,7 @@ use yepiao_flows::governance::terms::{self, OpenProposal};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::{
-    Access, Callers, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall,
-    add_routes,
+    Access, Callers, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
 };
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::membership::Role;
@@ -95,7 +94,7 @@ impl TermProposal {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "terms", {
         list_term_proposals: Access::community(Permission::See).described_as(Callers::with_or_operator(Permission::SeeTerm)).read_only(),
         confirm_term_proposal: Access::community(Permission::See).described_as(Callers::with_or_operator(Permission::KeepTerm)),
         reject_term_proposal: Access::community(Permission::See).described_as(Callers::with_or_operator(Permission::KeepTerm)),
@@ -108,8 +107,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/term-proposals",
-    tag = "terms",
-    params(CommunityPath),
     responses((status = 200, description = "The open proposals", body = TermProposals))
 )]
 fn list_term_proposals(call: StaffCall) -> PendingAnswer {
@@ -130,8 +127,6 @@ fn list_term_proposals(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/term-proposals/{proposal}/confirm",
-    tag = "terms",
-    params(CommunityPath, ProposalPath),
     responses((status = 204, description = "Confirmed"))
 )]
 fn confirm_term_proposal(call: StaffCall, path: PathParams<ProposalPath>) -> PendingAnswer {
@@ -145,8 +140,6 @@ fn confirm_term_proposal(call: StaffCall, path: PathParams<ProposalPath>) -> Pen
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/term-proposals/{proposal}/reject",
-    tag = "terms",
-    params(CommunityPath, ProposalPath),
     responses((status = 204, description = "Rejected"))
 )]
 fn reject_term_proposal(call: StaffCall, path: PathParams<ProposalPath>) -> PendingAnswer {

@@ -107,7 +107,7 @@ impl From<&Member> for PublicMember {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         show_committee: Public,
     });
 }
@@ -116,8 +116,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/terms/current",
-    tag = "public",
-    params(CommunityPath),
     responses((status = 200, description = "The committee", body = PublicCommittee))
 )]
 fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {

@@ -22,7 +22,7 @@ use crate::owners::claims::public::ClaimNumberPath;
 use crate::owners::claims::state::ClaimState;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "claims", {
         send_photo: Public,
         change_way: Public,
         move_registration: Public,
@@ -90,8 +90,7 @@ struct RegisteredPass {
 #[utoipa::path(
     put,
     path = "/api/v1/public/claims/{number}/photo",
-    tag = "claims",
-    params(ClaimNumberPath, PhotoConsent, ("Yepiao-Secret" = String, Header, description = "The registration's key")),
+    params(("Yepiao-Secret" = String, Header, description = "The registration's key")),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -136,9 +135,7 @@ async fn send_photo(
 #[utoipa::path(
     put,
     path = "/api/v1/public/claims/{number}/way",
-    tag = "claims",
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The registration's key")),
-    request_body = NewWay,
+    params(("Yepiao-Secret" = String, Header, description = "The registration's key")),
     responses((status = 200, description = "The claim's state", body = ClaimState))
 )]
 async fn change_way(call: Call, path: PathParams<ClaimNumberPath>, body: Body<NewWay>) -> Answer {
@@ -162,12 +159,7 @@ async fn change_way(call: Call, path: PathParams<ClaimNumberPath>, body: Body<Ne
 #[utoipa::path(
     post,
     path = "/api/v1/public/claims/{number}/move",
-    tag = "claims",
-    params(
-        ClaimNumberPath,
-        ("Yepiao-Secret" = String, Header, description = "The secret on the receipt")
-    ),
-    request_body = HandwrittenCode,
+    params(("Yepiao-Secret" = String, Header, description = "The secret on the receipt")),
     responses((status = 200, description = "The new key", body = HeldRegistration))
 )]
 async fn move_registration(
@@ -205,8 +197,7 @@ async fn move_registration(
 #[utoipa::path(
     post,
     path = "/api/v1/public/claims/{number}/leave",
-    tag = "claims",
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The registration's key")),
+    params(("Yepiao-Secret" = String, Header, description = "The registration's key")),
     responses((status = 204, description = "The cookie is removed"))
 )]
 fn forget_registration(call: Call, path: PathParams<ClaimNumberPath>) -> PendingAnswer {
@@ -225,8 +216,6 @@ fn forget_registration(call: Call, path: PathParams<ClaimNumberPath>) -> Pending
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/registrations",
-    tag = "claims",
-    params(CommunityPath),
     responses((status = 200, description = "The registrations", body = HeldRegistrations))
 )]
 fn list_registrations(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -248,8 +237,7 @@ fn list_registrations(call: Call, path: PathParams<CommunityPath>) -> PendingAns
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/registered-pass",
-    tag = "claims",
-    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The registration's key")),
+    params(("Yepiao-Secret" = String, Header, description = "The registration's key")),
     responses((status = 200, description = "The pass", body = RegisteredPass))
 )]
 fn create_registered_pass(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {

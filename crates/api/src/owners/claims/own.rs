@@ -57,7 +57,7 @@ struct ClaimantPass {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "claims", {
         request_claimant_code: Public,
         create_claimant_pass: Public,
     });
@@ -69,9 +69,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/claims/code",
-    tag = "claims",
-    params(CommunityPath),
-    request_body = ClaimantPhone,
     responses((status = 202, description = "The code's challenge", body = ClaimantChallenge))
 )]
 async fn request_claimant_code(
@@ -93,9 +90,6 @@ async fn request_claimant_code(
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/claims/pass",
-    tag = "claims",
-    params(CommunityPath),
-    request_body = ClaimantProof,
     responses((status = 201, description = "The pass", body = ClaimantPass))
 )]
 async fn create_claimant_pass(

@@ -95,7 +95,7 @@ struct CreatedClaim {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "claims", {
         submit_claim: Public,
         show_claim_state: Public,
         attach_file: Public,
@@ -112,10 +112,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/claims",
-    tag = "claims",
     operation_id = "submit",
-    params(CommunityPath),
-    request_body = NewClaim,
     responses((status = 201, description = "Number and secret", body = CreatedClaim))
 )]
 async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<NewClaim>) -> Answer {
@@ -160,16 +157,12 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
 #[utoipa::path(
     get,
     path = "/api/v1/public/claims/{number}",
-    tag = "claims",
     operation_id = "state",
-    params(
-        ClaimNumberPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The claim's key or secret, a pass for its phone, or its owner's pass"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The claim's key or secret, a pass for its phone, or its owner's pass"
+    )),
     responses((status = 200, description = "The claim's state", body = ClaimState))
 )]
 async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
@@ -190,16 +183,12 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
 #[utoipa::path(
     post,
     path = "/api/v1/public/claims/{number}/files",
-    tag = "claims",
     operation_id = "attach",
-    params(
-        ClaimNumberPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The claim's key or secret, a pass for its phone, or its owner's pass"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The claim's key or secret, a pass for its phone, or its owner's pass"
+    )),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -228,16 +217,12 @@ async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Pay
 #[utoipa::path(
     delete,
     path = "/api/v1/public/claims/{number}/files/{file}",
-    tag = "claims",
     operation_id = "detach",
-    params(
-        ClaimFilePath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The claim's key if it has one, or else its secret or a pass for its phone"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The claim's key if it has one, or else its secret or a pass for its phone"
+    )),
     responses((status = 204, description = "Deleted"))
 )]
 async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
@@ -258,16 +243,12 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
 #[utoipa::path(
     delete,
     path = "/api/v1/public/claims/{number}",
-    tag = "claims",
     operation_id = "withdraw",
-    params(
-        ClaimNumberPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The claim's key if it has one, or else its secret or a pass for its phone"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The claim's key if it has one, or else its secret or a pass for its phone"
+    )),
     responses((status = 204, description = "Withdrawn"))
 )]
 async fn withdraw_claim(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {

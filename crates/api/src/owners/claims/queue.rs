@@ -7,13 +7,11 @@ use yepiao_flows::voting::enrolments::queue::{self, Entry, Part};
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::voters::Claim;
-use yepiao_server::{
-    Access, CommunityPath, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::{Access, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339};
 use yepiao_store::owners::enrolment::Way;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "claims", {
         show_queue: Access::community(Permission::ReviewClaims).read_only(),
     });
 }
@@ -91,8 +89,6 @@ impl From<Part> for QueuePart {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/claim-queue",
-    tag = "claims",
-    params(CommunityPath),
     responses((status = 200, description = "The queue", body = ClaimQueue))
 )]
 fn show_queue(call: StaffCall) -> PendingAnswer {

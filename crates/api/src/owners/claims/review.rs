@@ -20,8 +20,8 @@ use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::unusual_values::UnusualValue;
 use yepiao_server::views::voters::Claim;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router,
-    StaffCall, add_routes,
+    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, StaffCall,
+    add_routes,
 };
 use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim;
@@ -365,7 +365,7 @@ fn to_roll_holder(owner: &Owner) -> RollHolder {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "claims", {
         list_claims: Access::community(Permission::SeeClaims).read_only(),
         show_claim: Access::community(Permission::SeeClaims),
         download_file: Access::community(Permission::SeeClaims),
@@ -380,9 +380,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/claims",
-    tag = "claims",
     operation_id = "list",
-    params(CommunityPath, ListQuery<claim::Claim>),
     responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Claim>)))
 )]
 fn list_claims(call: StaffCall, query: QueryParams<ListQuery<claim::Claim>>) -> PendingAnswer {
@@ -399,9 +397,7 @@ fn list_claims(call: StaffCall, query: QueryParams<ListQuery<claim::Claim>>) -> 
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/claims/{claim}/look",
-    tag = "claims",
     operation_id = "look",
-    params(CommunityPath, ClaimPath),
     responses((
         status = 200,
         description = "The claim",
@@ -460,9 +456,7 @@ fn show_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/claims/{claim}/files/{file}",
-    tag = "claims",
     operation_id = "paper",
-    params(CommunityPath, ClaimFilePath),
     responses((
         status = 200,
         description = "The file",
@@ -487,13 +481,8 @@ async fn download_file(call: StaffCall, path: PathParams<ClaimFilePath>) -> Answ
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/claims/{claim}/confirm",
-    tag = "claims",
     operation_id = "confirm",
-    params(
-        CommunityPath, ClaimPath,
-        ("If-Match" = String, Header, description = "The latest version, in quotation marks")
-    ),
-    request_body = Confirmation,
+    params(("If-Match" = String, Header, description = "The latest version, in quotation marks")),
     responses((status = 200, description = "Confirmed", body = Claim, headers(("ETag" = String))))
 )]
 fn confirm_claim(
@@ -527,13 +516,8 @@ fn confirm_claim(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/claims/{claim}/reject",
-    tag = "claims",
     operation_id = "reject",
-    params(
-        CommunityPath, ClaimPath,
-        ("If-Match" = String, Header, description = "The latest version, in quotation marks")
-    ),
-    request_body = Rejection,
+    params(("If-Match" = String, Header, description = "The latest version, in quotation marks")),
     responses((status = 200, description = "Rejected", body = Claim, headers(("ETag" = String))))
 )]
 fn reject_claim(

@@ -6,14 +6,12 @@ use yepiao_flows::Permission;
 use yepiao_flows::voting::late_owners;
 use yepiao_server::http::reply;
 use yepiao_server::views::claims::SecondVerdict;
-use yepiao_server::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 
 use crate::owners::claims::review::ClaimPath;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "claims", {
         review_late_owner: Access::community(Permission::DecideClaims),
     });
 }
@@ -33,9 +31,6 @@ struct NewSecondReview {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/claims/{claim}/second-review",
-    tag = "claims",
-    params(CommunityPath, ClaimPath),
-    request_body = NewSecondReview,
     responses((status = 204, description = "Recorded"))
 )]
 fn review_late_owner(

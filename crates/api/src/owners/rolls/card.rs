@@ -9,9 +9,7 @@ use yepiao_flows::voting::card::{self, FlatPollStatus};
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::RollVoter;
 use yepiao_server::views::voters::{Claim, PaperListItem, SlipListItem};
-use yepiao_server::{
-    Access, CommunityPath, PendingAnswer, QueryParams, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, PendingAnswer, QueryParams, Router, StaffCall, add_routes};
 
 use crate::owners::rolls::units::RollUnit;
 
@@ -85,7 +83,7 @@ impl From<FlatPollStatus> for VoterInPoll {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "units", {
         show_card: Access::community(Permission::SeeUnits),
     });
 }
@@ -97,9 +95,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/card",
-    tag = "units",
     operation_id = "card",
-    params(CommunityPath, AddressQuery),
     responses((status = 200, description = "The flat", body = FlatDetails))
 )]
 fn show_card(call: StaffCall, query: QueryParams<AddressQuery>) -> PendingAnswer {

@@ -206,7 +206,7 @@ struct ActionView {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         list_causes: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
         decide_cause: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
         list_decisions: Access::community(Permission::SeeImports).read_only(),
@@ -220,9 +220,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/causes",
-    tag = "imports",
     operation_id = "causes",
-    params(ImportPath, CausesQuery),
     responses((
         status = 200,
         description = "All causes, in the order in which they are best decided",
@@ -271,10 +269,8 @@ async fn list_causes(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions",
-    tag = "imports",
     operation_id = "decide_cause",
-    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
-    request_body = NewCauseDecision,
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses((
         status = 201,
         description = "Decided",
@@ -340,9 +336,7 @@ impl NewCauseDecision {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
-    tag = "imports",
     operation_id = "decisions",
-    params(ImportPath, DecisionsQuery),
     responses((
         status = 200,
         description = "A page, newest first",

@@ -43,7 +43,7 @@ struct SampledColumn {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         list_columns: Access::community(Permission::SeeImports).read_only(),
     });
 }
@@ -52,9 +52,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
-    tag = "imports",
     operation_id = "columns",
-    params(ImportPath),
     responses((status = 200, description = "All sheets with a roll", body = ImportColumns))
 )]
 async fn list_columns(call: StaffCall, path: PathParams<ImportPath>) -> Answer {

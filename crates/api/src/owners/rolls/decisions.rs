@@ -10,8 +10,7 @@ use yepiao_server::http::problem::{Code, Problem};
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::serde_name;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, HandlerError, NO_BODY, PathParams, Result, Router,
-    StaffCall, add_routes,
+    Access, Answer, Body, HandlerError, NO_BODY, PathParams, Result, Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::ImportId;
 
@@ -112,7 +111,7 @@ pub(super) fn parse_action(
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         set_columns: Access::community(Permission::ImportRoll),
         decide_row: Access::community(Permission::ImportRoll),
         undo_decision: Access::community(Permission::ImportRoll),
@@ -207,10 +206,8 @@ where
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
-    tag = "imports",
     operation_id = "map",
-    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
-    request_body = ColumnMappingBody,
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses((status = 204, description = "Changed", headers(("ETag" = String))))
 )]
 async fn set_columns(
@@ -244,10 +241,8 @@ async fn set_columns(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
-    tag = "imports",
     operation_id = "take",
-    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
-    request_body = NewDecision,
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses((
         status = 201,
         description = "Decided",
@@ -288,9 +283,8 @@ async fn decide_row(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}",
-    tag = "imports",
     operation_id = "undo",
-    params(CommunityPath, DecisionPath, ("If-Match" = String, Header, description = "The latest ETag")),
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses((status = 204, description = "Undone", headers(("ETag" = String))))
 )]
 async fn undo_decision(call: StaffCall, path: PathParams<DecisionPath>) -> Answer {

@@ -14,8 +14,8 @@ use yepiao_server::http::call::Conditions;
 use yepiao_server::http::reply;
 use yepiao_server::views::unusual_values::UnusualValue;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, FlatPath, NO_BODY, PathParams, PendingAnswer, Result,
-    Router, StaffCall, add_routes,
+    Access, Answer, Body, FlatPath, NO_BODY, PathParams, PendingAnswer, Result, Router, StaffCall,
+    add_routes,
 };
 use yepiao_store::ids::UnitId;
 use zeroize::Zeroizing;
@@ -131,7 +131,7 @@ fn lock_if_conditional(
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "units", {
         show_flat: Access::community(Permission::SeeUnits).read_only().open_to(Scope::Roll),
         put_flat: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
         delete_flat: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
@@ -145,8 +145,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
-    tag = "units",
-    params(CommunityPath, FlatPath),
     responses((status = 200, description = "The flat", body = RollUnit, headers(("ETag" = String))))
 )]
 fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
@@ -179,14 +177,10 @@ fn show_flat(call: StaffCall, path: PathParams<FlatPath>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
-    tag = "units",
     params(
-        CommunityPath,
-        FlatPath,
         ("If-Match" = Option<String>, Header, nullable = false, description = "The flat's ETag, or `*` for a flat that must exist"),
         ("If-None-Match" = Option<String>, Header, nullable = false, description = "`*` for a flat that must be new")
     ),
-    request_body = FlatContent,
     responses(
         (status = 200, description = "The flat", body = StoredFlat, headers(("ETag" = String))),
         (
@@ -250,10 +244,7 @@ fn save_flat(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/roll/flats/{building}/{stair}/{room}",
-    tag = "units",
     params(
-        CommunityPath,
-        FlatPath,
         ("If-Match" = Option<String>, Header, nullable = false, description = "The flat's ETag")
     ),
     responses((status = 204, description = "Removed"))

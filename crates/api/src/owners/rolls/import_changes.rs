@@ -76,7 +76,7 @@ struct ImportChanges {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         list_import_changes: Access::community(Permission::SeeImports)
             .read_only()
             .open_to(Scope::Roll),
@@ -95,9 +95,7 @@ const fn change_kind(change: &Change) -> &'static str {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/changes",
-    tag = "imports",
     operation_id = "changes",
-    params(ImportPath, ChangesQuery),
     responses((
         status = 200,
         description = "A page, ordered by building, stairwell and room",

@@ -253,7 +253,7 @@ struct ImportResult {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         create_import: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
         list_imports: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
         show_import: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
@@ -270,9 +270,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/imports",
-    tag = "imports",
     operation_id = "begin",
-    params(CommunityPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -355,9 +353,7 @@ pub(super) async fn load_draft(call: &StaffCall, id: ImportId) -> Result<ImportD
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports",
-    tag = "imports",
     operation_id = "list",
-    params(CommunityPath, PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -386,9 +382,7 @@ fn list_imports(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer 
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}",
-    tag = "imports",
     operation_id = "see",
-    params(ImportPath),
     responses((
         status = 200,
         description = "The import",
@@ -426,10 +420,8 @@ async fn show_import(call: StaffCall, path: PathParams<ImportPath>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/imports/{import}/take",
-    tag = "imports",
     operation_id = "accept",
-    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
-    request_body = CompleteImportBody,
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses(
         (
             status = 201,
@@ -556,9 +548,8 @@ async fn write_row_batches(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/roll/imports/{import}",
-    tag = "imports",
     operation_id = "discard",
-    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses((status = 204, description = "Deleted"))
 )]
 fn discard_import(call: StaffCall, path: PathParams<ImportPath>) -> PendingAnswer {

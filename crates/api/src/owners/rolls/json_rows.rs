@@ -18,7 +18,7 @@ use yepiao_store::TextEnum as _;
 use super::imports::{RollImport, start_import};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         import_rows: Access::community(Permission::ImportRoll).open_to(Scope::Roll),
     });
 }
@@ -138,9 +138,7 @@ fn read_rows(body: &[u8]) -> Result<upload::File> {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/import-rows",
-    tag = "imports",
     operation_id = "begin_with_rows",
-    params(CommunityPath),
     request_body = OwnerRows,
     responses((
         status = 201,

@@ -6,13 +6,11 @@ use yepiao_flows::owners::rolls::namesakes::{self, QuestionDetails, Verdict};
 use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Body, CommunityPath, NO_BODY, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, Body, NO_BODY, PendingAnswer, Router, StaffCall, add_routes};
 use yepiao_store::ids::RollId;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "rolls", {
         list_namesakes: Access::community(Permission::SeeImports),
         answer_namesakes: Access::community(Permission::ImportRoll),
     });
@@ -140,8 +138,6 @@ fn parse_answer(index: usize, answer: NamesakeAnswer) -> Result<namesakes::Answe
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/namesakes/look",
-    tag = "rolls",
-    params(CommunityPath),
     responses((status = 200, description = "All questions", body = NamesakeQuestions))
 )]
 fn list_namesakes(call: StaffCall) -> PendingAnswer {
@@ -159,9 +155,6 @@ fn list_namesakes(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/namesakes/answers",
-    tag = "rolls",
-    params(CommunityPath),
-    request_body = NamesakeAnswers,
     responses((status = 200, description = "Saved", body = SavedNamesakeAnswers))
 )]
 fn answer_namesakes(call: StaffCall, body: Body<NamesakeAnswers>) -> PendingAnswer {

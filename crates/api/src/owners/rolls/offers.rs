@@ -152,7 +152,7 @@ struct NewOfferedAnswer {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         show_question: Access::community(Permission::SeeImports).read_only(),
         answer_question: Access::community(Permission::ImportRoll),
     });
@@ -162,9 +162,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/causes/question",
-    tag = "imports",
     operation_id = "show_import_question",
-    params(ImportPath, QuestionQuery),
     responses((status = 200, description = "The question", body = ImportQuestion))
 )]
 async fn show_question(
@@ -259,10 +257,8 @@ fn build_answer(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/imports/{import}/causes/answers",
-    tag = "imports",
     operation_id = "answer_import_question",
-    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
-    request_body = NewOfferedAnswer,
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     responses((
         status = 201,
         description = "Decided",

@@ -7,10 +7,10 @@ use yepiao_flows::owners::rolls::official_totals::{self, Size};
 use yepiao_flows::{CommunityAccess, Context, Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::OfficialTotals;
-use yepiao_server::{Access, Body, CommunityPath, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_server::{Access, Body, PendingAnswer, Router, StaffCall, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "rolls", {
         show_official_totals: Access::community(Permission::SeeRoll).read_only(),
         save_official_totals: Access::community(Permission::Conduct),
     });
@@ -71,9 +71,7 @@ fn compare(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<RollComple
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/official-totals",
-    tag = "rolls",
     operation_id = "show_official_totals",
-    params(CommunityPath),
     responses((status = 200, description = "The comparison", body = RollCompleteness))
 )]
 fn show_official_totals(call: StaffCall) -> PendingAnswer {
@@ -88,10 +86,7 @@ fn show_official_totals(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/roll/official-totals",
-    tag = "rolls",
     operation_id = "save_official_totals",
-    params(CommunityPath),
-    request_body = OfficialTotals,
     responses((status = 200, description = "The comparison", body = RollCompleteness))
 )]
 fn save_official_totals(call: StaffCall, body: Body<OfficialTotals>) -> PendingAnswer {

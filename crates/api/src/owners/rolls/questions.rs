@@ -29,7 +29,7 @@ struct QuestionsQuery {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         download_questions: Access::community(Permission::ImportRoll),
         upload_answers: Access::community(Permission::ImportRoll),
     });
@@ -43,9 +43,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/questions",
-    tag = "imports",
     operation_id = "questions",
-    params(ImportPath, QuestionsQuery),
     responses((
         status = 200,
         description = "A workbook",
@@ -86,9 +84,8 @@ async fn download_questions(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/imports/{import}/answers",
-    tag = "imports",
     operation_id = "answer",
-    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",

@@ -142,7 +142,7 @@ struct CellDetails {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         list_rows: Access::community(Permission::SeeImports).read_only().open_to(Scope::Roll),
         list_corrections: Access::community(Permission::SeeImports)
             .read_only()
@@ -169,8 +169,6 @@ pub(super) async fn load_preview(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/rows",
-    tag = "imports",
-    params(ImportPath, RowsQuery),
     responses((
         status = 200,
         description = "A page, ordered by sheet and line",
@@ -291,9 +289,7 @@ pub(super) fn row_view(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/corrections",
-    tag = "imports",
     operation_id = "corrections",
-    params(ImportPath, CorrectionsQuery),
     responses((
         status = 200,
         description = "A page, ordered by sheet and line",
@@ -339,10 +335,7 @@ async fn list_corrections(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/imports/{import}/rows/look",
-    tag = "imports",
     operation_id = "look",
-    params(ImportPath),
-    request_body = RowSelector,
     responses((status = 200, description = "The row", body = RowDetails))
 )]
 async fn show_row(

@@ -5,10 +5,10 @@ use utoipa::ToSchema;
 use yepiao_flows::Permission;
 use yepiao_flows::owners::rolls::stairs::{self, Stair};
 use yepiao_server::http::reply;
-use yepiao_server::{Access, CommunityPath, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_server::{Access, PendingAnswer, Router, StaffCall, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "units", {
         list_stairs: Access::community(Permission::SeeRoll).read_only(),
     });
 }
@@ -34,9 +34,7 @@ struct RollStairs {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/stairs",
-    tag = "units",
     operation_id = "roll_stairs",
-    params(CommunityPath),
     responses((
         status = 200,
         description = "By building and stairwell; none if there is no roll",

@@ -9,7 +9,7 @@ use yepiao_server::render::workbook::XLSX_MEDIA_TYPE;
 use yepiao_server::{Access, Answer, Router, StaffCall, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         download_template: Access::account().read_only(),
     });
 }
@@ -21,7 +21,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/roll-template",
-    tag = "imports",
     operation_id = "template",
     responses((
         status = 200,

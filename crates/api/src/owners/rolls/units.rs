@@ -19,8 +19,8 @@ use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::views::unusual_values::UnusualValue;
 use yepiao_server::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, QueryParams, Rfc3339, Router,
-    StaffCall, add_routes, to_rfc3339,
+    Access, Body, PathParams, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
 };
 use yepiao_store::TextEnum;
 use yepiao_store::ids::UnitId;
@@ -166,7 +166,7 @@ struct UnitOwner {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "units", {
         list_units: Access::community(Permission::SeeUnits).read_only().open_to(Scope::Roll),
         list_buildings: Access::community(Permission::SeeUnits).read_only().open_to(Scope::Roll),
         show_owners: Access::community(Permission::LookAtOwners),
@@ -181,9 +181,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/units",
-    tag = "units",
     operation_id = "list",
-    params(CommunityPath, BuildingQuery, ListQuery<UnitSummary>),
     responses((
         status = 200,
         description = "A page, ordered by building, stairwell and room",
@@ -207,9 +205,7 @@ fn list_units(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/buildings",
-    tag = "units",
     operation_id = "buildings",
-    params(CommunityPath),
     responses((status = 200, description = "A page, ordered by name", body = Buildings))
 )]
 fn list_buildings(call: StaffCall) -> PendingAnswer {
@@ -228,10 +224,7 @@ fn list_buildings(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/units/{unit}/look",
-    tag = "units",
     operation_id = "look",
-    params(CommunityPath, UnitPath),
-    request_body = LookupPurposeBody,
     responses((status = 200, description = "The right holders", body = UnitOwners))
 )]
 fn show_owners(
@@ -343,10 +336,7 @@ struct OwnerCorrection {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/units/{unit}/correct",
-    tag = "units",
     operation_id = "correct",
-    params(CommunityPath, UnitPath),
-    request_body = UnitCorrection,
     responses((status = 200, description = "The newest version of the roll", body = RollVersion))
 )]
 fn correct_unit(
@@ -379,10 +369,7 @@ struct CorrectionEffects {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/units/{unit}/preview",
-    tag = "units",
     operation_id = "effects",
-    params(CommunityPath, UnitPath),
-    request_body = UnitCorrection,
     responses((status = 200, description = "The effects", body = CorrectionEffects))
 )]
 fn preview_correction(

@@ -13,8 +13,8 @@ use yepiao_flows::owners::rolls::{overlaps, restore, voters};
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::{RollChange, RollVoter, Weights};
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
-    Result, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    Access, Answer, Body, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Rfc3339,
+    Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
@@ -194,7 +194,7 @@ struct OverlapReason {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "rolls", {
         list_versions: Access::community(Permission::SeeRoll).read_only().open_to(Scope::Roll),
         show_version: Access::community(Permission::SeeRoll).read_only(),
         list_changes: Access::community(Permission::SeeRoll).read_only().open_to(Scope::Roll),
@@ -209,9 +209,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/versions",
-    tag = "rolls",
     operation_id = "list",
-    params(CommunityPath, PageQuery),
     responses((
         status = 200,
         description = "A page, newest first",
@@ -236,9 +234,7 @@ fn list_versions(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/versions/{version}",
-    tag = "rolls",
     operation_id = "show",
-    params(VersionPath),
     responses((status = 200, description = "The version", body = RollVersionDetails))
 )]
 fn show_version(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer {
@@ -264,9 +260,7 @@ fn show_version(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/versions/{version}/changes",
-    tag = "rolls",
     operation_id = "changes",
-    params(VersionPath, BaseVersionQuery),
     responses((
         status = 200,
         description = "A page, ordered by building, stairwell and room",
@@ -307,8 +301,6 @@ fn list_changes(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps",
-    tag = "rolls",
-    params(VersionPath, PageQuery),
     responses((
         status = 200,
         description = "A page, ordered by voter",
@@ -341,9 +333,6 @@ fn list_overlaps(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}",
-    tag = "rolls",
-    params(OverlapPath),
-    request_body = OverlapReason,
     responses((status = 201, description = "Recorded", body = Overlap))
 )]
 fn decide_overlap(
@@ -383,10 +372,7 @@ struct RestoreVersionBody {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/versions/{version}/restore",
-    tag = "rolls",
     operation_id = "restore",
-    params(VersionPath),
-    request_body = RestoreVersionBody,
     responses(
         (status = 201, description = "The new version", body = RollVersion),
         (status = 200, description = "Nothing changes. The newest version", body = RollVersion)
@@ -442,9 +428,7 @@ impl From<restore::Prediction> for RestorationPreview {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/versions/{version}/preview",
-    tag = "rolls",
     operation_id = "effects",
-    params(VersionPath),
     responses((status = 200, description = "The effects", body = RestorationPreview))
 )]
 fn preview_restoration(call: StaffCall, path: PathParams<VersionPath>) -> PendingAnswer {

@@ -61,7 +61,7 @@ impl ListRow for VoterSummary {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "rolls", {
         list_voters: Access::community(Permission::SeeRoll).read_only(),
     });
 }
@@ -70,9 +70,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/versions/{version}/voters",
-    tag = "rolls",
     operation_id = "voters",
-    params(VersionPath, ListQuery<VoterSummary>),
     responses((
         status = 200,
         description = "A page, ordered by number",

@@ -6,7 +6,7 @@ use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::owners::rolls::words;
 use yepiao_server::http::reply;
 use yepiao_server::{
-    Access, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
+    Access, Code, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
 };
 
 /// Path parameters of a saved word replacement.
@@ -41,7 +41,7 @@ struct WordReplacement {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "imports", {
         list_words: Access::community(Permission::SeeImports).read_only(),
         delete_replacement: Access::community(Permission::ImportRoll),
     });
@@ -54,9 +54,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/words",
-    tag = "imports",
     operation_id = "list_words",
-    params(CommunityPath),
     responses((status = 200, description = "All words, oldest first", body = WordReplacementList))
 )]
 fn list_words(call: StaffCall) -> PendingAnswer {
@@ -80,9 +78,7 @@ fn list_words(call: StaffCall) -> PendingAnswer {
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/roll/words/{word}",
-    tag = "imports",
     operation_id = "forget_word",
-    params(CommunityPath, ReplacementPath),
     responses((status = 204, description = "Deleted"))
 )]
 fn delete_replacement(call: StaffCall, path: PathParams<ReplacementPath>) -> PendingAnswer {

@@ -16,7 +16,7 @@ use yepiao_server::{
 use yepiao_store::ids::PollId;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         cast_ballot: Public,
         find_receipt: Public,
         find_trackers: Public,
@@ -83,9 +83,6 @@ struct Trackers {
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/ballots",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = NewBallot,
     responses((status = 201, description = "Accepted and logged", body = Receipt))
 )]
 async fn cast_ballot(
@@ -126,8 +123,6 @@ async fn cast_ballot(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/receipts/{tracker}",
-    tag = "voting",
-    params(TrackerPath),
     responses((status = 200, description = "The receipt", body = Receipt))
 )]
 async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
@@ -153,8 +148,6 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/trackers/{code}",
-    tag = "voting",
-    params(ShortCodePath),
     responses((status = 200, description = "The matching tracking codes", body = Trackers))
 )]
 async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {

@@ -14,7 +14,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "log", {
         show_checkpoint: Public,
         prove_inclusion: Public,
         prove_consistency: Public,
@@ -77,9 +77,7 @@ struct Entry {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/log/checkpoint",
-    tag = "log",
     operation_id = "checkpoint",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "A signed note",
@@ -107,9 +105,7 @@ async fn show_checkpoint(call: Call, path: PathParams<PublicPollPath>) -> Answer
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/log/inclusion",
-    tag = "log",
     operation_id = "inclusion",
-    params(PublicPollPath, InclusionQuery),
     responses((status = 200, description = "The proof", body = Proof))
 )]
 fn prove_inclusion(
@@ -129,9 +125,7 @@ fn prove_inclusion(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/log/consistency",
-    tag = "log",
     operation_id = "consistency",
-    params(PublicPollPath, ConsistencyQuery),
     responses((status = 200, description = "The proof", body = Proof))
 )]
 fn prove_consistency(
@@ -154,9 +148,7 @@ fn prove_consistency(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/log/entries",
-    tag = "log",
     operation_id = "entries",
-    params(PublicPollPath, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Entry>)))
 )]
 async fn list_entries(
@@ -206,7 +198,6 @@ async fn list_entries(
 #[utoipa::path(
     get,
     path = "/.well-known/jwks.json",
-    tag = "log",
     operation_id = "keys",
     responses((status = 200, description = "A key set (RFC 7517)", body = JwkSet))
 )]

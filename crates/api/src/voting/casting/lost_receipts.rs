@@ -9,7 +9,7 @@ use yepiao_server::http::reply;
 use yepiao_server::{Answer, Body, Call, PathParams, Public, PublicPollPath, Router, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         hand_in_receipt: Public,
     });
 }
@@ -49,9 +49,6 @@ struct PendingReceipt {
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/lost-receipts",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = NewLostReceipt,
     responses(
         (status = 201, description = "Logged", body = LostReceipt),
         (

@@ -15,7 +15,7 @@ use zeroize::Zeroizing;
 use crate::voting::casting::sessions::{SessionBody, write_in_session};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         refer_to_service: Public,
         report_person: Public,
     });
@@ -55,10 +55,7 @@ struct IdentityReport {
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/official",
-    tag = "voting",
     operation_id = "refer",
-    params(PublicPollPath),
-    request_body = SessionBody,
     responses((status = 201, description = "Where to send the voter", body = IdentityLinkView))
 )]
 async fn refer_to_service(
@@ -93,9 +90,7 @@ async fn refer_to_service(
 #[utoipa::path(
     post,
     path = "/api/v1/identity/confirmations",
-    tag = "voting",
     operation_id = "report",
-    request_body = IdentityReport,
     params(
         (
             "Yepiao-Timestamp" = i64,

@@ -43,7 +43,7 @@ struct CreatedOwnRequest {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         create_own_request: Public,
         show_own_request: Public,
     });
@@ -56,9 +56,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/voter-requests/own",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = NewOwnRequest,
     responses((status = 201, description = "Recorded", body = CreatedOwnRequest))
 )]
 async fn create_own_request(
@@ -101,11 +98,7 @@ async fn create_own_request(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/voter-requests/own",
-    tag = "voting",
-    params(
-        PublicPollPath,
-        ("Yepiao-Secret" = String, Header, description = "The request's ticket")
-    ),
+    params(("Yepiao-Secret" = String, Header, description = "The request's ticket")),
     responses((status = 200, description = "The request", body = OwnRequest))
 )]
 fn show_own_request(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {

@@ -54,7 +54,7 @@ struct ReminderSummary {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         request_reminder: Public,
         remind_stair: Access::community(Permission::Conduct),
         list_reminders: Access::poll(Permission::SeeTurnout).read_only(),
@@ -68,9 +68,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/reminder",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = SessionBody,
     responses((status = 200, description = "Scheduled", body = VoterReminder))
 )]
 async fn request_reminder(
@@ -93,9 +90,6 @@ async fn request_reminder(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/reminders",
-    tag = "voting",
-    params(PollPath),
-    request_body = NewStairReminder,
     responses((status = 202, description = "Queued", body = StairReminder))
 )]
 fn remind_stair(
@@ -117,8 +111,6 @@ fn remind_stair(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/reminders",
-    tag = "voting",
-    params(PollPath),
     responses((status = 200, description = "The reminders", body = ReminderSummary))
 )]
 fn list_reminders(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {

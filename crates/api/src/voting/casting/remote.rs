@@ -14,7 +14,7 @@ use zeroize::Zeroizing;
 use crate::voting::casting::sessions::CodeSent;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         request_code: Public,
         release_credential: Public,
     });
@@ -75,9 +75,7 @@ struct CredentialResponse {
 #[utoipa::path(
     post,
     path = "/api/v1/public/sent-slips/code",
-    tag = "voting",
     operation_id = "ask_for_code",
-    request_body = SentSlip,
     responses((status = 201, description = "Sent", body = CodeSent))
 )]
 async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
@@ -101,9 +99,7 @@ async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/public/sent-slips/release",
-    tag = "voting",
     operation_id = "release",
-    request_body = CredentialRequest,
     responses((status = 200, description = "Released", body = CredentialResponse))
 )]
 async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer {

@@ -10,8 +10,8 @@ use yepiao_flows::voting::polls;
 use yepiao_server::http::reply;
 use yepiao_server::views::identity_checks::LiveMethod;
 use yepiao_server::{
-    Access, Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Public,
-    PublicPollPath, Router, StaffCall, add_routes,
+    Access, Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, Public, PublicPollPath, Router,
+    StaffCall, add_routes,
 };
 use yepiao_store::ids::{PollId, VoterRequestId};
 use zeroize::Zeroizing;
@@ -83,7 +83,7 @@ struct AddressApproval {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         request_by_address: Public,
         approve_address: Access::poll(Permission::DeliverSlips),
         show_callbacks: Access::poll(Permission::DeliverSlips).changing_nothing(),
@@ -98,9 +98,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/voter-requests",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = NewVoterRequest,
     responses((status = 204, description = "Recorded"))
 )]
 async fn request_by_address(
@@ -126,9 +123,6 @@ async fn request_by_address(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/approve-address",
-    tag = "voting",
-    params(CommunityPath, VoterRequestPath),
-    request_body = AddressApproval,
     responses((status = 204, description = "Approved"))
 )]
 fn approve_address(
@@ -151,8 +145,6 @@ fn approve_address(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
-    tag = "voting",
-    params(CommunityPath, VoterRequestPath),
     responses((status = 200, description = "The numbers", body = RequestCallbacks))
 )]
 async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> Answer {
@@ -176,8 +168,6 @@ async fn show_callbacks(call: StaffCall, path: PathParams<VoterRequestPath>) -> 
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done",
-    tag = "voting",
-    params(CommunityPath, VoterRequestPath),
     responses((status = 204, description = "Done"))
 )]
 fn finish_request(call: StaffCall, path: PathParams<VoterRequestPath>) -> PendingAnswer {

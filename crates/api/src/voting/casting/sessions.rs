@@ -27,7 +27,7 @@ use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         create_challenge: Public,
         begin_session: Public,
         send_code: Public,
@@ -361,9 +361,7 @@ fn token_response(call: &Call, poll: &PollId, voter: IdentifiedVoter) -> Answer 
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/challenges",
-    tag = "voting",
     operation_id = "ask_challenge",
-    params(PublicPollPath),
     responses((status = 201, description = "A nonce", body = Challenge))
 )]
 async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answer {
@@ -383,10 +381,7 @@ async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answe
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions",
-    tag = "voting",
     operation_id = "begin",
-    params(PublicPollPath),
-    request_body = NewSession,
     responses((status = 201, description = "Started", body = VotingSession))
 )]
 async fn begin_session(
@@ -447,9 +442,6 @@ async fn begin_session(
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/code",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = SessionBody,
     responses((status = 201, description = "Sent", body = CodeSent))
 )]
 async fn send_code(
@@ -476,10 +468,7 @@ async fn send_code(
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/confirm",
-    tag = "voting",
     operation_id = "confirm",
-    params(PublicPollPath),
-    request_body = SecondFactor,
     responses((status = 200, description = "Identity confirmed", body = CastToken))
 )]
 async fn confirm_code(
@@ -507,9 +496,6 @@ async fn confirm_code(
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/check",
-    tag = "voting",
-    params(PublicPollPath),
-    request_body = CheckedPasses,
     responses((status = 200, description = "Identity confirmed", body = CastToken))
 )]
 async fn use_check(
@@ -531,10 +517,7 @@ async fn use_check(
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/token",
-    tag = "voting",
     operation_id = "renew",
-    params(PublicPollPath),
-    request_body = Renewal,
     responses((status = 200, description = "Renewed", body = CastToken))
 )]
 async fn renew_token(call: Call, path: PathParams<PublicPollPath>, body: Body<Renewal>) -> Answer {

@@ -21,7 +21,7 @@ use yepiao_server::{
 use crate::list::{Column, ListRow, Order, accepts_workbook, send_workbook};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         show_turnout: Public,
         count_by_stair: Access::poll(Permission::SeeTurnout).read_only(),
         count_by_day: Access::poll(Permission::SeeTurnout).read_only(),
@@ -161,9 +161,7 @@ struct TurnoutDays {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/turnout",
-    tag = "voting",
     operation_id = "public",
-    params(PublicPollPath),
     responses((status = 200, description = "The turnout so far", body = PollTurnout))
 )]
 async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
@@ -199,9 +197,7 @@ async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/turnout",
-    tag = "voting",
     operation_id = "by_stair",
-    params(PollPath),
     responses((status = 200, description = "The turnout so far", body = TurnoutByStair))
 )]
 async fn count_by_stair(call: StaffCall, path: PathParams<PollPath>) -> Answer {
@@ -239,8 +235,6 @@ async fn count_by_stair(call: StaffCall, path: PathParams<PollPath>) -> Answer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/turnout/days",
-    tag = "voting",
-    params(PollPath),
     responses((status = 200, description = "The turnout so far", body = TurnoutDays))
 )]
 fn count_by_day(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {

@@ -6,9 +6,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::voting::casting::void;
 use yepiao_flows::voting::polls;
 use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 use yepiao_store::ids::PollId;
 
 /// Path parameters of a voter.
@@ -41,7 +39,7 @@ struct VoidedBallot {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         void_ballot: Access::community(Permission::Conduct),
     });
 }
@@ -53,10 +51,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",
-    tag = "voting",
     operation_id = "take_out",
-    params(CommunityPath, VoterBallotPath),
-    request_body = VoidBallotBody,
     responses((status = 200, description = "Voided", body = VoidedBallot))
 )]
 fn void_ballot(

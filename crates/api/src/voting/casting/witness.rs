@@ -12,7 +12,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         look_up_voter: Access::community(Permission::Attest),
         attest_voter: Access::community(Permission::Attest),
     });
@@ -55,9 +55,6 @@ struct ExpectedVoter {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/attestations/look",
-    tag = "voting",
-    params(PollPath),
-    request_body = Attestation,
     responses((status = 200, description = "The voter", body = ExpectedVoter))
 )]
 async fn look_up_voter(
@@ -88,10 +85,7 @@ async fn look_up_voter(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/attestations",
-    tag = "voting",
     operation_id = "attest",
-    params(PollPath),
-    request_body = Attestation,
     responses((status = 204, description = "Confirmed, so the voter can continue"))
 )]
 async fn attest_voter(

@@ -23,7 +23,7 @@ struct CertificateQuery {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         download_certificate: Public,
         download_exact_certificate: Access::community(Permission::SeeExactFigures),
     });
@@ -37,9 +37,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/certificate.jws",
-    tag = "counting",
     operation_id = "certificate",
-    params(PublicPollPath, CertificateQuery),
     responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
 )]
 async fn download_certificate(
@@ -67,8 +65,6 @@ async fn download_certificate(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/certificate.jws",
-    tag = "counting",
-    params(PollPath, VersionQuery),
     responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
 )]
 async fn download_exact_certificate(

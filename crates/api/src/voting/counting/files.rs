@@ -29,7 +29,7 @@ pub(super) enum Sharing {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         download_record: Public,
         download_people_archive: Public,
         download_area_archive: Public,
@@ -59,13 +59,8 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/record",
-    tag = "counting",
     operation_id = "record",
-    params(
-        PublicPollPath,
-        VersionQuery,
-        ("Range" = Option<String>, Header, description = "A single range of bytes")
-    ),
+    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses(
         (
             status = 200,
@@ -97,12 +92,8 @@ async fn download_record(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/people.bel",
-    tag = "counting",
     operation_id = "people",
-    params(
-        PublicPollPath,
-        ("Range" = Option<String>, Header, description = "A single range of bytes")
-    ),
+    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses(
         (
             status = 200,
@@ -131,12 +122,8 @@ async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/area.bel",
-    tag = "counting",
     operation_id = "area",
-    params(
-        PublicPollPath,
-        ("Range" = Option<String>, Header, description = "A single range of bytes")
-    ),
+    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses(
         (
             status = 200,

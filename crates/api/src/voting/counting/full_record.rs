@@ -11,7 +11,7 @@ use crate::voting::counting::VersionQuery;
 use crate::voting::counting::files::{Sharing, send_file};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         download_full_record: Access::community(Permission::SeeExactFigures),
         download_trustee_record: Public,
     });
@@ -25,12 +25,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/record",
-    tag = "counting",
-    params(
-        PollPath,
-        VersionQuery,
-        ("Range" = Option<String>, Header, description = "A single range of bytes")
-    ),
+    params(("Range" = Option<String>, Header, description = "A single range of bytes")),
     responses(
         (
             status = 200,
@@ -67,7 +62,6 @@ async fn download_full_record(
 #[utoipa::path(
     get,
     path = "/api/v1/public/trustee/record",
-    tag = "counting",
     params(
         ("Yepiao-Secret" = String, Header, description = "The part of the trustee's link after `#`"),
         ("Range" = Option<String>, Header, description = "A single range of bytes")

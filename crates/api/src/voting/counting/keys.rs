@@ -8,7 +8,7 @@ use yepiao_server::state::cast_token::{Jwk, JwkSet};
 use yepiao_server::{Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         list_keys: Public,
     });
 }
@@ -21,9 +21,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/jwks.json",
-    tag = "counting",
     operation_id = "keys",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "A key set (RFC 7517)",

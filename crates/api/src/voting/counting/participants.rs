@@ -13,7 +13,7 @@ use yepiao_server::{
 use yepiao_store::ids::PollId;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         list_participants: Public,
         download_extract: Public,
     });
@@ -53,9 +53,7 @@ struct ParticipantsView {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/participants",
-    tag = "counting",
     operation_id = "list",
-    params(PublicPollPath, VotersQuery),
     responses((
         status = 200,
         description = "A page",
@@ -100,8 +98,6 @@ fn list_participants(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/voters/{number}/extract",
-    tag = "counting",
-    params(PublicVoterPath),
     responses((
         status = 200,
         description = "A signed note",

@@ -12,7 +12,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         show_progress: Public,
     });
 }
@@ -147,9 +147,7 @@ impl From<Progress> for CountProgress {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/count",
-    tag = "counting",
     operation_id = "how_far",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "The progress",

@@ -31,7 +31,7 @@ use crate::voting::counting::VersionQuery;
 use crate::voting::counting::certified::{Certificate, RankedCandidate};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         show_result: Public,
         show_exact_result: Access::community(Permission::SeeExactFigures),
     });
@@ -313,9 +313,7 @@ impl PollResult {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/result",
-    tag = "counting",
     operation_id = "outcome",
-    params(PublicPollPath, VersionQuery),
     responses((
         status = 200,
         description = "The result",
@@ -347,8 +345,6 @@ async fn show_result(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/result",
-    tag = "counting",
-    params(PollPath, VersionQuery),
     responses((status = 200, description = "The result's full edition", body = PollResult))
 )]
 async fn show_exact_result(

@@ -16,7 +16,7 @@ use yepiao_store::ids::PollId;
 use yepiao_store::voting::time_stamp::StampedKind;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         show_time_stamps: Public,
         download_opening_stamp: Public,
         download_certificate_stamp: Public,
@@ -66,8 +66,6 @@ fn find_stamp(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/time-stamps",
-    tag = "counting",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "The time stamps",
@@ -90,8 +88,6 @@ fn show_time_stamps(call: Call, path: PathParams<PublicPollPath>) -> PendingAnsw
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/opening.tsr",
-    tag = "counting",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "A time stamp",
@@ -109,8 +105,6 @@ async fn download_opening_stamp(call: Call, path: PathParams<PublicPollPath>) ->
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/certificate.tsr",
-    tag = "counting",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "A time stamp",

@@ -62,7 +62,7 @@ impl From<TrusteeCountView> for TrusteeCount {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "counting", {
         submit_signature: Public,
         submit_share: Public,
     });
@@ -74,9 +74,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/trustee/signature",
-    tag = "counting",
     operation_id = "sign",
-    request_body = SignatureBody,
     responses((status = 200, description = "The updated progress", body = TrusteeCount))
 )]
 async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
@@ -96,9 +94,7 @@ async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/public/trustee/share",
-    tag = "counting",
     operation_id = "share",
-    request_body = ShareBody,
     responses((status = 200, description = "The updated progress", body = TrusteeCount))
 )]
 async fn submit_share(call: Call, body: Body<ShareBody, LARGE_BODY_LIMIT>) -> Answer {

@@ -17,8 +17,8 @@ use yepiao_flows::voting::polls;
 use yepiao_server::http::reply;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339,
-    Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
+    Access, Answer, Body, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router,
+    StaffCall, add_routes, parse_cursor_key, to_rfc3339,
 };
 use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::visit::PhotoRule;
@@ -30,7 +30,7 @@ use crate::list::{
 use crate::voting::doors::views::{FlatView, HomeView};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "slips", {
         list_homes: Access::poll(Permission::SeeTurnout),
         summarise_homes: Access::poll(Permission::SeeTurnout),
         deliver_to_homes: Access::poll(Permission::DeliverSlips),
@@ -224,8 +224,6 @@ struct NumbersToCall {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/homes",
-    tag = "slips",
-    params(PollPath, HomesQuery, ListQuery<Row>),
     responses((
         status = 200,
         description = "A page, in the order of the roll",
@@ -264,8 +262,6 @@ fn list_homes(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/homes/summary",
-    tag = "slips",
-    params(PollPath),
     responses((status = 200, description = "The counts", body = HomesSummary))
 )]
 fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -310,9 +306,6 @@ fn summarise_homes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/homes/deliveries",
-    tag = "slips",
-    params(PollPath),
-    request_body = NewDeliveries,
     responses((status = 201, description = "Recorded", body = RecordedDeliveries))
 )]
 fn deliver_to_homes(
@@ -336,8 +329,6 @@ fn deliver_to_homes(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/homes/{number}/call",
-    tag = "slips",
-    params(CommunityPath, HomePath),
     responses((status = 200, description = "The numbers", body = NumbersToCall))
 )]
 async fn look_up_numbers(call: StaffCall, path: PathParams<HomePath>) -> Answer {

@@ -33,7 +33,7 @@ struct DeliveryNotice {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "slips", {
         set_photo_rule: Access::community(Permission::Conduct),
         draft_delivery_notice: Access::community(Permission::Prepare),
     });
@@ -50,9 +50,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule",
-    tag = "slips",
-    params(PollPath),
-    request_body = NewPhotoRule,
     responses((status = 204, description = "Set"))
 )]
 fn set_photo_rule(
@@ -74,8 +71,6 @@ fn set_photo_rule(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/doors/notice",
-    tag = "slips",
-    params(PollPath),
     responses((status = 201, description = "Drafted", body = DeliveryNotice))
 )]
 fn draft_delivery_notice(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {

@@ -52,7 +52,7 @@ impl StateQuery {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "slips", {
         print_lists: Access::poll(Permission::ExportHomes),
         print_register: Access::poll(Permission::LookAtOwners),
     });
@@ -64,8 +64,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/doors/lists",
-    tag = "slips",
-    params(PollPath, HomesQuery, StateQuery),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_lists(
@@ -106,8 +104,6 @@ async fn print_lists(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/doors/register",
-    tag = "slips",
-    params(PollPath, StairQuery),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_register(

@@ -16,7 +16,7 @@ use yepiao_server::{
 use crate::voting::doors::views::FlatView;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         enter_ticks: Access::poll(Permission::DeliverSlips),
         print_tick_list: Access::poll(Permission::SeeTurnout),
         list_unmatched_ticks: Access::poll(Permission::EmptyBoxes),
@@ -53,9 +53,6 @@ struct UnmatchedTicks {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/ticks",
-    tag = "voting",
-    params(PollPath),
-    request_body = NewTicks,
     responses((status = 204, description = "Entered"))
 )]
 fn enter_ticks(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTicks>) -> PendingAnswer {
@@ -76,8 +73,6 @@ fn enter_ticks(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTicks>
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/ticks/sheet",
-    tag = "voting",
-    params(PollPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 fn print_tick_list(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -96,8 +91,6 @@ fn print_tick_list(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/ticks/unmatched",
-    tag = "voting",
-    params(PollPath),
     responses((status = 200, description = "The flats", body = UnmatchedTicks))
 )]
 fn list_unmatched_ticks(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {

@@ -15,8 +15,7 @@ use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::{
-    Access, Answer, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
-    add_routes,
+    Access, Answer, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::{PollId, SlipId, VisitId};
 use yepiao_store::voting::visit::Outcome;
@@ -106,7 +105,7 @@ struct VisitPath {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "slips", {
         record_visit: Access::poll(Permission::DeliverSlips),
         withdraw_visit: Access::poll(Permission::DeliverSlips),
         show_visit_photo: Access::poll(Permission::LookAtOwners),
@@ -122,9 +121,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/visits",
-    tag = "slips",
-    params(PollPath),
-    request_body = NewVisit,
     responses((status = 200, description = "The updated home", body = HomeView))
 )]
 async fn record_visit(
@@ -163,8 +159,6 @@ async fn record_visit(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back",
-    tag = "slips",
-    params(CommunityPath, VisitPath),
     responses((status = 200, description = "The updated home", body = HomeView))
 )]
 fn withdraw_visit(call: StaffCall, path: PathParams<VisitPath>) -> PendingAnswer {
@@ -183,8 +177,6 @@ fn withdraw_visit(call: StaffCall, path: PathParams<VisitPath>) -> PendingAnswer
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo",
-    tag = "slips",
-    params(CommunityPath, VisitPath),
     responses((
         status = 200,
         description = "The photo",

@@ -41,7 +41,7 @@ use crate::voting::filing::locate_scans;
 use crate::voting::filing::sheets::{self, SheetContext};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "filing", {
         download_bundle: Access::community(Permission::SeeFiling),
     });
 }
@@ -54,8 +54,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/filing/bundle",
-    tag = "filing",
-    params(PollPath),
     responses((
         status = 200,
         description = "A ZIP archive",

@@ -13,8 +13,8 @@ use yepiao_flows::voting::{chronology, polls};
 use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::{
-    Access, Answer, Callers, CommunityPath, NO_BODY, PathParams, PendingAnswer, Rfc3339, Router,
-    StaffCall, add_routes, to_rfc3339,
+    Access, Answer, Callers, NO_BODY, PathParams, PendingAnswer, Rfc3339, Router, StaffCall,
+    add_routes, to_rfc3339,
 };
 use yepiao_store::base::file::{File, StoredMediaType};
 use yepiao_store::ids::{FileId, PollId};
@@ -29,7 +29,7 @@ pub(super) fn routes(router: &mut Router) {
         .described_as(Callers::With(Permission::Prepare))
         .except("For some folders", &[Permission::HandOverPapers, Permission::HandlePapers]);
 
-    add_routes!(router, {
+    add_routes!(router, "filing", {
         list_documents: readers.read_only(),
         add_document: writers,
         download_document: readers,
@@ -115,8 +115,6 @@ struct PollFolder {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
-    tag = "filing",
-    params(CommunityPath, FolderPath),
     responses((status = 200, description = "Oldest first", body = PollFolder))
 )]
 fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswer {
@@ -160,8 +158,6 @@ fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswe
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
-    tag = "filing",
-    params(CommunityPath, FolderPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -195,8 +191,6 @@ async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Pa
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
-    tag = "filing",
-    params(CommunityPath, DocumentPath),
     responses((
         status = 200,
         description = "The file",
@@ -225,8 +219,6 @@ async fn download_document(call: StaffCall, path: PathParams<DocumentPath>) -> A
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
-    tag = "filing",
-    params(CommunityPath, DocumentPath),
     responses((status = 204, description = "Deleted"))
 )]
 fn remove_document(call: StaffCall, path: PathParams<DocumentPath>) -> PendingAnswer {

@@ -17,8 +17,8 @@ use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_server::{
-    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router,
-    StaffCall, add_routes,
+    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
+    add_routes,
 };
 use yepiao_store::Timestamp;
 use yepiao_store::ids::{MemoId, PollId};
@@ -35,7 +35,7 @@ fn locate_scans(checklist: &[ChecklistItem], folder: &str) -> String {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "filing", {
         show_filing: Access::community(Permission::SeeFiling).read_only(),
         write_minutes: Access::community(Permission::Prepare),
         record_dealing: Access::community(Permission::Prepare),
@@ -197,8 +197,6 @@ impl OfficeContactView {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/filing",
-    tag = "filing",
-    params(PollPath),
     responses((status = 200, description = "The filing", body = Filing))
 )]
 fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -276,12 +274,9 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/filing/minutes",
-    tag = "filing",
     params(
-        PollPath,
         ("If-Match" = String, Header, description = "The filing's `minutes_version`, in quotes")
     ),
-    request_body = Minutes,
     responses((status = 204, description = "Stored"))
 )]
 fn write_minutes(
@@ -312,9 +307,6 @@ fn write_minutes(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings",
-    tag = "filing",
-    params(PollPath),
-    request_body = NewOfficeContact,
     responses((status = 204, description = "Recorded"))
 )]
 fn record_dealing(
@@ -346,8 +338,6 @@ fn record_dealing(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}",
-    tag = "filing",
-    params(CommunityPath, OfficeContactPath),
     responses((status = 204, description = "Deleted"))
 )]
 fn remove_dealing(call: StaffCall, path: PathParams<OfficeContactPath>) -> PendingAnswer {

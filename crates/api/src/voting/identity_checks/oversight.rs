@@ -14,9 +14,7 @@ use yepiao_server::http::reply;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::identity_checks::AdvanceCheck;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Body, CommunityPath, PendingAnswer, QueryParams, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, Body, PendingAnswer, QueryParams, Router, StaffCall, add_routes};
 use yepiao_store::Timestamp;
 use yepiao_store::ids::IdentityCheckId;
 use yepiao_store::owners::identity_check;
@@ -24,7 +22,7 @@ use yepiao_store::owners::identity_check;
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         list_checks: Access::community(Permission::SeeClaims).read_only(),
         revoke_checks: Access::community(Permission::RevokeChecks),
     });
@@ -118,8 +116,6 @@ struct RevokedChecks {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/identity-checks",
-    tag = "voting",
-    params(CommunityPath, ListQuery<Check>),
     responses((
         status = 200,
         description = "A page, newest first",
@@ -152,9 +148,6 @@ fn list_checks(call: StaffCall, query: QueryParams<ListQuery<Check>>) -> Pending
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/identity-checks/revoke",
-    tag = "voting",
-    params(CommunityPath),
-    request_body = CheckRevocation,
     responses((status = 200, description = "Revoked", body = RevokedChecks))
 )]
 fn revoke_checks(call: StaffCall, body: Body<CheckRevocation>) -> PendingAnswer {

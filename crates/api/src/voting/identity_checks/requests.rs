@@ -19,7 +19,7 @@ use yepiao_server::{
 use zeroize::Zeroizing;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         show_check_offer: Public,
         request_check: Public,
         collect_check: Public,
@@ -103,8 +103,6 @@ struct CheckProgress {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/check-offer",
-    tag = "voting",
-    params(CommunityPath),
     responses((status = 200, description = "The witnesses and their contact", body = CheckOffer))
 )]
 fn show_check_offer(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
@@ -139,9 +137,6 @@ fn show_check_offer(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/check-requests",
-    tag = "voting",
-    params(CommunityPath),
-    request_body = NewCheckRequest,
     responses((status = 201, description = "The request", body = CheckRequest))
 )]
 async fn request_check(
@@ -179,9 +174,6 @@ async fn request_check(
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/check-requests/collect",
-    tag = "voting",
-    params(CommunityPath),
-    request_body = CheckRequestSecret,
     responses((status = 200, description = "Waiting or confirmed", body = CheckProgress))
 )]
 fn collect_check(

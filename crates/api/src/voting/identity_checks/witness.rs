@@ -12,10 +12,10 @@ use yepiao_server::http::reply;
 use yepiao_server::views::identity_checks::LiveMethod;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{Access, Body, CommunityPath, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_server::{Access, Body, PendingAnswer, Router, StaffCall, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voting", {
         look_up_owner: Access::community(Permission::CheckOwners),
         confirm_owner: Access::community(Permission::CheckOwners),
         decline_owner: Access::community(Permission::CheckOwners),
@@ -96,9 +96,6 @@ fn run_step(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/check-requests/look",
-    tag = "voting",
-    params(CommunityPath),
-    request_body = CheckSerial,
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn look_up_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
@@ -113,9 +110,6 @@ fn look_up_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/check-requests/confirm",
-    tag = "voting",
-    params(CommunityPath),
-    request_body = CheckSerial,
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn confirm_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
@@ -126,9 +120,6 @@ fn confirm_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/check-requests/decline",
-    tag = "voting",
-    params(CommunityPath),
-    request_body = CheckSerial,
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn decline_owner(call: StaffCall, body: Body<CheckSerial>) -> PendingAnswer {

@@ -14,8 +14,8 @@ use yepiao_server::http::reply;
 use yepiao_server::views::polls::{Poll, WarningView, poll_reply};
 use yepiao_server::views::{NewLot, NewSeed};
 use yepiao_server::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
+    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
+    to_rfc3339,
 };
 use yepiao_store::ids::PollId;
 
@@ -204,7 +204,7 @@ struct CandidateDisqualification {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "nominations", {
         propose_candidates: Access::community(Permission::SeeNominations).read_only(),
         announce_lot: Access::community(Permission::Conduct),
         enter_seed: Access::community(Permission::Conduct),
@@ -229,9 +229,7 @@ fn split_doubt(doubt: Doubt) -> (DoubtKind, Option<char>) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/candidates",
-    tag = "nominations",
     operation_id = "propose",
-    params(PollPath),
     responses((status = 200, description = "The list", body = CandidateProposal))
 )]
 fn propose_candidates(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -267,10 +265,7 @@ fn propose_candidates(call: StaffCall, path: PathParams<PollPath>) -> PendingAns
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots",
-    tag = "nominations",
     operation_id = "announce",
-    params(PollPath),
-    request_body = NewLot,
     responses((status = 201, description = "Announced", body = Lot))
 )]
 fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
@@ -289,9 +284,6 @@ fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>)
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed",
-    tag = "nominations",
-    params(PollPath),
-    request_body = NewSeed,
     responses((status = 200, description = "Drawn", body = Lot))
 )]
 fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
@@ -309,17 +301,12 @@ fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) 
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/publish-candidates",
-    tag = "nominations",
     operation_id = "publish",
-    params(
-        PollPath,
-        (
-            "If-Match" = String,
-            Header,
-            description = "The last poll version you read, in quotation marks"
-        )
-    ),
-    request_body = CandidatePublication,
+    params((
+        "If-Match" = String,
+        Header,
+        description = "The last poll version you read, in quotation marks"
+    )),
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
 fn publish_candidates(
@@ -358,10 +345,7 @@ fn publish_candidates(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike",
-    tag = "nominations",
     operation_id = "strike",
-    params(CommunityPath, CandidatePath),
-    request_body = CandidateDisqualification,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
 fn strike_candidate(

@@ -11,8 +11,8 @@ use yepiao_flows::voting::polls;
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::Unit;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router,
-    StaffCall, add_routes,
+    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
+    add_routes,
 };
 use zeroize::Zeroizing;
 
@@ -80,7 +80,7 @@ struct IdentityCheck {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "nominations", {
         record_nomination: Access::community(Permission::ReviewNominations),
         record_identity: Access::community(Permission::ReviewNominations),
         record_photo: Access::community(Permission::ReviewNominations),
@@ -95,10 +95,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations",
-    tag = "nominations",
     operation_id = "record",
-    params(PollPath),
-    request_body = NewNomination,
     responses((
         status = 201,
         description = "Number and secret for the nominee",
@@ -134,13 +131,10 @@ fn record_nomination(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify",
-    tag = "nominations",
     operation_id = "identify",
     params(
-        CommunityPath, NominationPath,
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
-    request_body = IdentityCheck,
     responses((
         status = 200,
         description = "The nomination",
@@ -176,9 +170,7 @@ fn record_identity(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo",
-    tag = "nominations",
     params(
-        CommunityPath, NominationPath,
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     request_body(
@@ -235,9 +227,7 @@ async fn record_photo(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
-    tag = "nominations",
     params(
-        CommunityPath, NominationPath,
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     responses((

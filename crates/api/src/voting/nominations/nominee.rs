@@ -132,7 +132,7 @@ struct OwnNomination {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "nominations", {
         request_code: Public,
         nominate_oneself: Public,
         submit_own_nomination: Public,
@@ -184,10 +184,7 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/nominations/code",
-    tag = "nominations",
     operation_id = "ask",
-    params(PublicPollPath),
-    request_body = CodeRequest,
     responses((status = 202, description = "The challenge and its time limits", body = CodeSent))
 )]
 async fn request_code(
@@ -213,10 +210,7 @@ async fn request_code(
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/nominations",
-    tag = "nominations",
     operation_id = "nominate",
-    params(PublicPollPath),
-    request_body = SelfNomination,
     responses((status = 201, description = "Number and secret", body = CreatedNomination))
 )]
 async fn nominate_oneself(
@@ -249,9 +243,7 @@ async fn nominate_oneself(
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/nominations/own",
-    tag = "nominations",
-    params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The owner token")),
-    request_body = NominationForm,
+    params(("Yepiao-Secret" = String, Header, description = "The owner token")),
     responses((
         status = 201,
         description = "The nomination",
@@ -278,15 +270,11 @@ async fn submit_own_nomination(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/nominations/own",
-    tag = "nominations",
-    params(
-        PublicPollPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The owner token, which may come from a remembered sign-in"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The owner token, which may come from a remembered sign-in"
+    )),
     responses((
         status = 200,
         description = "The nomination",
@@ -308,16 +296,12 @@ async fn show_own_nomination(call: Call, path: PathParams<PublicPollPath>) -> An
 #[utoipa::path(
     get,
     path = "/api/v1/public/nominations/{number}",
-    tag = "nominations",
     operation_id = "show",
-    params(
-        NumberPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The nomination's secret, or the nominee's owner token"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The nomination's secret, or the nominee's owner token"
+    )),
     responses((
         status = 200,
         description = "The nomination",
@@ -342,10 +326,8 @@ async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
 #[utoipa::path(
     put,
     path = "/api/v1/public/nominations/{number}",
-    tag = "nominations",
     operation_id = "amend",
     params(
-        NumberPath,
         (
             "Yepiao-Secret" = String,
             Header,
@@ -353,7 +335,6 @@ async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
         ),
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
-    request_body = NominationForm,
     responses((
         status = 200,
         description = "Changed",
@@ -387,13 +368,10 @@ async fn update_nomination(
 #[utoipa::path(
     put,
     path = "/api/v1/public/nominations/{number}/form",
-    tag = "nominations",
     params(
-        NumberPath,
         ("Yepiao-Secret" = String, Header, description = "The form's secret"),
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
-    request_body = NewUncheckedForm,
     responses((
         status = 200,
         description = "Changed",
@@ -428,16 +406,12 @@ async fn correct_form(
 #[utoipa::path(
     post,
     path = "/api/v1/public/nominations/{number}/photo",
-    tag = "nominations",
     operation_id = "photo",
-    params(
-        NumberPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The nomination's secret, or the nominee's owner token"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The nomination's secret, or the nominee's owner token"
+    )),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -473,16 +447,12 @@ async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload
 #[utoipa::path(
     post,
     path = "/api/v1/public/nominations/{number}/withdraw",
-    tag = "nominations",
     operation_id = "withdraw",
-    params(
-        NumberPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The nomination's secret, or the nominee's owner token"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The nomination's secret, or the nominee's owner token"
+    )),
     responses((status = 204, description = "Withdrawn"))
 )]
 async fn withdraw_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
@@ -499,16 +469,12 @@ async fn withdraw_nomination(call: Call, path: PathParams<NumberPath>) -> Answer
 #[utoipa::path(
     post,
     path = "/api/v1/public/nominations/{number}/consent/code",
-    tag = "nominations",
     operation_id = "ask_consent",
-    params(
-        NumberPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The secret that came with the recommendation"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The secret that came with the recommendation"
+    )),
     responses((status = 202, description = "The challenge and its time limits", body = CodeSent))
 )]
 async fn request_consent_code(call: Call, path: PathParams<NumberPath>) -> Answer {
@@ -529,17 +495,12 @@ async fn request_consent_code(call: Call, path: PathParams<NumberPath>) -> Answe
 #[utoipa::path(
     post,
     path = "/api/v1/public/nominations/{number}/consent",
-    tag = "nominations",
     operation_id = "agree",
-    params(
-        NumberPath,
-        (
-            "Yepiao-Secret" = String,
-            Header,
-            description = "The secret that came with the recommendation"
-        )
-    ),
-    request_body = Consent,
+    params((
+        "Yepiao-Secret" = String,
+        Header,
+        description = "The secret that came with the recommendation"
+    )),
     responses((status = 200, description = "Number and secret", body = CreatedNomination))
 )]
 async fn give_consent(call: Call, path: PathParams<NumberPath>, body: Body<Consent>) -> Answer {

@@ -87,7 +87,7 @@ struct Lots {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         list_candidates: Public,
         list_lots: Public,
         download_photo: Public,
@@ -98,9 +98,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/candidates",
-    tag = "public",
     operation_id = "published",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "The list",
@@ -134,9 +132,7 @@ fn list_candidates(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswe
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/candidates/lots",
-    tag = "public",
     operation_id = "lots",
-    params(PublicPollPath),
     responses((status = 200, description = "The draws", body = Lots, headers(("ETag" = String))))
 )]
 fn list_lots(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
@@ -150,9 +146,7 @@ fn list_lots(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/candidates/photos/{photo}",
-    tag = "public",
     operation_id = "published_photo",
-    params(PublicPhotoPath),
     responses((
         status = 200,
         description = "The photo",

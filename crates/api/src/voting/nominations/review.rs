@@ -14,8 +14,8 @@ use yepiao_flows::{Context, Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339,
+    Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::membership::Role;
@@ -331,7 +331,7 @@ const ORIGIN_LABELS: &[(&str, Text)] = &[
 ];
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "nominations", {
         list_nominations: Access::community(Permission::SeeNominations),
         show_nomination: Access::community(Permission::SeeNominations),
         show_photo: Access::community(Permission::SeeNominations),
@@ -350,9 +350,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations",
-    tag = "nominations",
     operation_id = "list",
-    params(PollPath, NamesQuery, ListQuery<NominationRow>),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -404,9 +402,7 @@ async fn list_nominations(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look",
-    tag = "nominations",
     operation_id = "look",
-    params(CommunityPath, NominationPath),
     responses((
         status = 200,
         description = "The nomination",
@@ -451,9 +447,7 @@ fn show_nomination(call: StaffCall, path: PathParams<NominationPath>) -> Pending
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}",
-    tag = "nominations",
     operation_id = "look_at_photo",
-    params(CommunityPath, PhotoPath),
     responses((
         status = 200,
         description = "The photo",
@@ -479,13 +473,10 @@ async fn show_photo(call: StaffCall, path: PathParams<PhotoPath>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews",
-    tag = "nominations",
     operation_id = "review",
     params(
-        CommunityPath, NominationPath,
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
-    request_body = NewReview,
     responses((
         status = 200,
         description = "The reviewed nomination",
@@ -524,10 +515,8 @@ fn review_nomination(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen",
-    tag = "nominations",
     operation_id = "reopen",
     params(
-        CommunityPath, NominationPath,
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     responses((

@@ -7,9 +7,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::voting::nominations::{self, RemovalCause};
 use yepiao_flows::voting::polls;
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 use zeroize::Zeroizing;
 
 use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
@@ -34,7 +32,7 @@ struct NomineeMatch {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "nominations", {
         remove_nominee: Access::community(Permission::Conduct),
         match_nominee: Access::community(Permission::Conduct),
     });
@@ -48,12 +46,9 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove",
-    tag = "nominations",
     params(
-        CommunityPath, NominationPath,
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
-    request_body = NewNomineeRemoval,
     responses((
         status = 200,
         description = "The rejected nomination",
@@ -91,12 +86,9 @@ fn remove_nominee(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match",
-    tag = "nominations",
     params(
-        CommunityPath, NominationPath,
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
-    request_body = NomineeMatch,
     responses((
         status = 200,
         description = "The updated nomination",

@@ -14,8 +14,8 @@ use yepiao_server::render::workbook::Cell;
 use yepiao_server::state::limits::Submission;
 use yepiao_server::views::rolls::{Address, Unit};
 use yepiao_server::{
-    Access, Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, Public,
-    PublicPollPath, QueryParams, Router, StaffCall, add_routes,
+    Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
+    QueryParams, Router, StaffCall, add_routes,
 };
 use zeroize::Zeroizing;
 
@@ -121,7 +121,7 @@ impl ListRow for ListedForm {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "nominations", {
         submit_form: Public,
         list_forms: Access::community(Permission::SeeNominations),
         dismiss_form: Access::community(Permission::ReviewNominations),
@@ -139,9 +139,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/nominations/forms",
-    tag = "nominations",
-    params(PublicPollPath),
-    request_body = NewUncheckedForm,
     responses((status = 201, description = "Number and secret", body = CreatedNomination))
 )]
 async fn submit_form(
@@ -167,8 +164,6 @@ async fn submit_form(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/forms",
-    tag = "nominations",
-    params(PollPath, ListQuery<ListedForm>),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -195,12 +190,9 @@ fn list_forms(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss",
-    tag = "nominations",
     params(
-        CommunityPath, NominationPath,
         ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
-    request_body = FormDismissal,
     responses((
         status = 200,
         description = "The dismissed form",

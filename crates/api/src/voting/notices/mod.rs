@@ -21,8 +21,8 @@ use yepiao_server::outside::gateway::host;
 use yepiao_server::render::print::notice_data;
 use yepiao_server::views::NoticePart;
 use yepiao_server::{
-    Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath,
-    QueryParams, Result, Router, StaffCall, add_routes,
+    Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result,
+    Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::{NoticeId, PollId};
 
@@ -97,7 +97,7 @@ struct CopiesQuery {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "notices", {
         list_notices: Access::community(Permission::See).read_only(),
         create_notice: Access::community(Permission::Prepare),
         show_notice: Access::community(Permission::See).read_only(),
@@ -126,9 +126,7 @@ fn notice_reply(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/notices",
-    tag = "notices",
     operation_id = "list",
-    params(PollPath, PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -160,10 +158,7 @@ fn list_notices(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/notices",
-    tag = "notices",
     operation_id = "begin",
-    params(PollPath),
-    request_body = NewNotice,
     responses((
         status = 201,
         description = "A draft",
@@ -199,9 +194,7 @@ fn create_notice(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    tag = "notices",
     operation_id = "show",
-    params(CommunityPath, NoticePath),
     responses((status = 200, description = "The notice", body = Notice, headers(("ETag" = String))))
 )]
 fn show_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
@@ -219,9 +212,7 @@ fn show_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet",
-    tag = "notices",
     operation_id = "sheet",
-    params(CommunityPath, NoticePath, SheetQuery, CopiesQuery),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 fn print_sheet(
@@ -251,10 +242,8 @@ fn print_sheet(
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    tag = "notices",
     operation_id = "change",
-    params(CommunityPath, NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = NoticeDraft,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Changed", body = Notice, headers(("ETag" = String))))
 )]
 fn update_notice(
@@ -286,9 +275,8 @@ fn update_notice(
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
-    tag = "notices",
     operation_id = "discard",
-    params(CommunityPath, NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 204, description = "Deleted"))
 )]
 fn discard_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
@@ -308,9 +296,8 @@ fn discard_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswe
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze",
-    tag = "notices",
     operation_id = "freeze",
-    params(CommunityPath, NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Frozen", body = Notice, headers(("ETag" = String))))
 )]
 fn freeze_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {

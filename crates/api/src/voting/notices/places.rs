@@ -4,9 +4,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
 use yepiao_flows::voting::{notices, polls};
-use yepiao_server::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 
 use crate::voting::notices::views::Notice;
 use crate::voting::notices::{NoticePath, notice_reply};
@@ -33,7 +31,7 @@ struct PlaceToRestore {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "notices", {
         drop_place: Access::community(Permission::Conduct),
         restore_place: Access::community(Permission::Conduct),
     });
@@ -47,9 +45,6 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/drop-place",
-    tag = "notices",
-    params(CommunityPath, NoticePath),
-    request_body = PlaceToDrop,
     responses((status = 200, description = "Dropped", body = Notice, headers(("ETag" = String))))
 )]
 fn drop_place(
@@ -73,9 +68,6 @@ fn drop_place(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/restore-place",
-    tag = "notices",
-    params(CommunityPath, NoticePath),
-    request_body = PlaceToRestore,
     responses((status = 200, description = "Restored", body = Notice, headers(("ETag" = String))))
 )]
 fn restore_place(

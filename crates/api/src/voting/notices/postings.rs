@@ -12,8 +12,8 @@ use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_server::{
-    Access, Answer, CommunityPath, HandlerError, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Rfc3339, Router, StaffCall, add_routes,
+    Access, Answer, HandlerError, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Rfc3339,
+    Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::{NoticeId, PollId, PostingId};
 use yepiao_store::voting::notice as rows;
@@ -81,7 +81,7 @@ impl From<rows::Posting> for Posting {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "notices", {
         list_postings: Access::community(Permission::See).read_only(),
         record_posting: Access::poll(Permission::PostNotices),
         show_photo: Access::poll(Permission::PostNotices),
@@ -92,9 +92,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
-    tag = "notices",
     operation_id = "postings",
-    params(CommunityPath, NoticePath, PageQuery),
     responses((status = 200, description = "A page, oldest first", body = inline(Page<Posting>)))
 )]
 fn list_postings(
@@ -121,9 +119,7 @@ fn list_postings(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
-    tag = "notices",
     operation_id = "post",
-    params(CommunityPath, NoticePath, ObservationQuery),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -186,8 +182,6 @@ async fn record_posting(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings/{posting}/photo",
-    tag = "notices",
-    params(CommunityPath, PostingPath),
     responses((
         status = 200,
         description = "The photo",

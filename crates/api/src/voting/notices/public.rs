@@ -25,7 +25,7 @@ struct PublicNoticePath {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         list_notices: Public,
         show_notice: Public,
         download_notice: Public,
@@ -39,9 +39,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/notices",
-    tag = "public",
     operation_id = "notices",
-    params(PublicPollPath, PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -68,9 +66,7 @@ fn list_notices(
 #[utoipa::path(
     get,
     path = "/api/v1/public/notices/{digest}",
-    tag = "public",
     operation_id = "notice",
-    params(PublicNoticePath),
     responses((status = 200, description = "The notice", body = PublicNotice))
 )]
 fn show_notice(call: Call, path: PathParams<PublicNoticePath>) -> PendingAnswer {
@@ -96,9 +92,7 @@ async fn load_public_notice(
 #[utoipa::path(
     get,
     path = "/api/v1/public/notices/{digest}/frozen",
-    tag = "public",
     operation_id = "notice_frozen",
-    params(PublicNoticePath),
     responses((status = 200, description = "Canonical JSON (RFC 8785)", body = Object))
 )]
 async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
@@ -113,9 +107,7 @@ async fn download_notice(call: Call, path: PathParams<PublicNoticePath>) -> Answ
 #[utoipa::path(
     get,
     path = "/api/v1/public/notices/{digest}/print",
-    tag = "public",
     operation_id = "notice_print",
-    params(PublicNoticePath, SheetQuery),
     responses((
         status = 200,
         description = "An HTML page with a print button",

@@ -13,8 +13,7 @@ use yepiao_server::http::reply;
 use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_server::views::rolls::Address;
 use yepiao_server::{
-    Access, Body, CommunityPath, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
-    add_routes,
+    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::{AccountId, DeliveryId, PollId};
 
@@ -97,7 +96,7 @@ struct DeliveriesByStair {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "slips", {
         record_delivery: Access::poll(Permission::DeliverSlips),
         withdraw_delivery: Access::poll(Permission::DeliverSlips),
         count_deliveries: Access::poll(Permission::SeeTurnout).read_only(),
@@ -112,10 +111,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
-    tag = "slips",
     operation_id = "deliver",
-    params(PollPath),
-    request_body = NewDelivery,
     responses((status = 201, description = "Recorded", body = CreatedDelivery))
 )]
 fn record_delivery(
@@ -156,10 +152,7 @@ fn record_delivery(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back",
-    tag = "slips",
     operation_id = "take_back",
-    params(CommunityPath, DeliveryPath),
-    request_body = DeliveryMistake,
     responses((status = 204, description = "Marked as wrong"))
 )]
 fn withdraw_delivery(
@@ -180,9 +173,7 @@ fn withdraw_delivery(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
-    tag = "slips",
     operation_id = "by_stair",
-    params(PollPath),
     responses((status = 200, description = "The counts by stairwell", body = DeliveriesByStair))
 )]
 fn count_deliveries(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {

@@ -106,7 +106,7 @@ struct VotingEnd {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "opening", {
         prepare_opening: Access::community(Permission::Conduct),
         show_opening: Access::community(Permission::See).read_only(),
         extend_voting: Access::community(Permission::Conduct),
@@ -150,10 +150,7 @@ fn opening_reply(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/opening",
-    tag = "opening",
     operation_id = "prepare",
-    params(PollPath),
-    request_body = NewOpening,
     responses((status = 201, description = "Prepared", body = OpeningView))
 )]
 fn prepare_opening(
@@ -193,9 +190,7 @@ fn prepare_opening(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/opening",
-    tag = "opening",
     operation_id = "show",
-    params(PollPath),
     responses((status = 200, description = "The opening", body = OpeningView))
 )]
 fn show_opening(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -213,10 +208,8 @@ fn show_opening(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/extend",
-    tag = "opening",
     operation_id = "extend",
-    params(PollPath, ("If-Match" = String, Header, description = "The poll's latest ETag")),
-    request_body = NewEnd,
+    params(("If-Match" = String, Header, description = "The poll's latest ETag")),
     responses((status = 200, description = "Extended", body = VotingEnd))
 )]
 fn extend_voting(call: StaffCall, path: PathParams<PollPath>, body: Body<NewEnd>) -> PendingAnswer {
@@ -251,7 +244,6 @@ struct OpeningFilePath {
     path = "/api/v1/public/polls/{poll}/opening/{file}",
     tag = "public",
     operation_id = "file",
-    params(OpeningFilePath),
     responses((
         status = 200,
         description = "An object for `opening.json` and `election.json`, otherwise an array",

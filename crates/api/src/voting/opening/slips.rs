@@ -23,8 +23,8 @@ use yepiao_server::render::qr;
 use yepiao_server::views::Message;
 use yepiao_server::views::voters::VoterQuery;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, HandlerError, NO_BODY, PathParams, PendingAnswer,
-    PollPath, Result, Router, StaffCall, add_routes,
+    Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result,
+    Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
@@ -106,7 +106,7 @@ struct NewSlip {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "slips", {
         print_slips: Access::community(Permission::Conduct),
         print_sheet: Access::community(Permission::Conduct),
         reissue_slip: Access::community(Permission::Conduct),
@@ -123,10 +123,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/slips/print",
-    tag = "slips",
     operation_id = "print",
-    params(PollPath),
-    request_body = VoterQuery,
     responses((status = 200, description = "A page, in the order of the roll", body = SlipList))
 )]
 fn print_slips(
@@ -164,10 +161,7 @@ fn print_slips(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/slips/sheet",
-    tag = "slips",
     operation_id = "sheet",
-    params(PollPath),
-    request_body = SheetRequest,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_sheet(
@@ -280,10 +274,7 @@ async fn print_sheet(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip",
-    tag = "slips",
     operation_id = "reissue",
-    params(CommunityPath, VoterPath),
-    request_body = NewSlip,
     responses((status = 204, description = "Issued"))
 )]
 fn reissue_slip(
@@ -307,9 +298,7 @@ fn reissue_slip(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send",
-    tag = "slips",
     operation_id = "send",
-    params(CommunityPath, VoterPath),
     responses((status = 202, description = "Queued", body = Message))
 )]
 fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
@@ -329,10 +318,7 @@ fn send_slip(call: StaffCall, path: PathParams<VoterPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void",
-    tag = "slips",
     operation_id = "void",
-    params(CommunityPath, VoterPath),
-    request_body = NewSlip,
     responses((status = 204, description = "Voided"))
 )]
 fn void_slip(call: StaffCall, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
@@ -364,9 +350,7 @@ fn change_slip(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code",
-    tag = "slips",
     operation_id = "code",
-    params(CommunityPath, VoterPath),
     responses((
         status = 200,
         description = "The QR code",

@@ -13,7 +13,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         show_staff_questions: Access::poll(Permission::Rule).read_only(),
         confirm_staff_question: Access::poll(Permission::Rule),
     });
@@ -97,8 +97,6 @@ fn load_questions(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/staff-questions",
-    tag = "polls",
-    params(PollPath),
     responses((status = 200, description = "The open questions", body = StaffQuestions))
 )]
 fn show_staff_questions(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -117,9 +115,6 @@ fn show_staff_questions(call: StaffCall, path: PathParams<PollPath>) -> PendingA
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm",
-    tag = "polls",
-    params(PollPath),
-    request_body = StaffConfirmation,
     responses((status = 200, description = "The remaining questions", body = StaffQuestions))
 )]
 fn confirm_staff_question(

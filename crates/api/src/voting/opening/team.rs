@@ -11,8 +11,8 @@ use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::state::service::Service;
 use yepiao_server::{
-    Access, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router,
-    StaffCall, add_routes, to_rfc3339,
+    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
+    add_routes, to_rfc3339,
 };
 use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::team::Side;
@@ -122,7 +122,7 @@ struct TeamMemberPath {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         name_team: Access::community(Permission::Conduct),
         show_team: Access::community(Permission::SeeStaff),
         renew_team_invitation: Access::community(Permission::Conduct),
@@ -150,9 +150,6 @@ fn to_invitation(service: &Service, place: i64, link: &InvitationLink) -> TeamIn
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/team",
-    tag = "polls",
-    params(PollPath),
-    request_body = NewTeam,
     responses((status = 201, description = "The new invitations", body = TeamInvitations))
 )]
 fn name_team(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTeam>) -> PendingAnswer {
@@ -176,8 +173,6 @@ fn name_team(call: StaffCall, path: PathParams<PollPath>, body: Body<NewTeam>) -
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/team",
-    tag = "polls",
-    params(PollPath),
     responses((status = 200, description = "The team", body = Team))
 )]
 fn show_team(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -194,8 +189,6 @@ fn show_team(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation",
-    tag = "polls",
-    params(CommunityPath, TeamMemberPath),
     responses((status = 201, description = "The invitation", body = TeamInvitation))
 )]
 fn renew_team_invitation(call: StaffCall, path: PathParams<TeamMemberPath>) -> PendingAnswer {
@@ -214,7 +207,6 @@ fn renew_team_invitation(call: StaffCall, path: PathParams<TeamMemberPath>) -> P
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/team/trustee-link",
     tag = "trustees",
-    params(PollPath),
     responses((status = 201, description = "The link", body = TrusteeLink))
 )]
 fn create_own_link(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {

@@ -57,7 +57,7 @@ impl From<TrusteeCeremony> for TrusteeView {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "trustees", {
         show_ceremony: Public,
         submit_message: Public,
     });
@@ -67,9 +67,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/public/trustee/table",
-    tag = "trustees",
     operation_id = "look",
-    request_body = CeremonyLinkBody,
     responses((status = 200, description = "The state of the ceremony", body = TrusteeView))
 )]
 async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
@@ -86,9 +84,7 @@ async fn show_ceremony(call: Call, body: Body<CeremonyLinkBody>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/public/trustee/messages",
-    tag = "trustees",
     operation_id = "hand_in",
-    request_body = CeremonyMessageBody,
     responses((
         status = 200,
         description = "The state of the ceremony after the message",

@@ -9,8 +9,8 @@ use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::state::service::Service;
 use yepiao_server::{
-    Access, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Public,
-    PublicPollPath, Result, Router, StaffCall, add_routes,
+    Access, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
+    Result, Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::PollId;
 
@@ -131,7 +131,7 @@ struct TrusteePath {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "trustees", {
         appoint_trustees: Access::community(Permission::Conduct),
         show_trustees: Access::community(Permission::See).read_only(),
         replace_link: Access::community(Permission::Conduct),
@@ -157,10 +157,7 @@ fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &PollId) -> Result<T
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/trustees",
-    tag = "trustees",
     operation_id = "name",
-    params(PollPath),
-    request_body = NewTrustees,
     responses((
         status = 201,
         description = "The trustees' links, which are shown only once",
@@ -194,9 +191,7 @@ fn appoint_trustees(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/trustees",
-    tag = "trustees",
     operation_id = "show",
-    params(PollPath),
     responses((status = 200, description = "The trustees", body = TrusteeTable))
 )]
 fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -212,9 +207,7 @@ fn show_trustees(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link",
-    tag = "trustees",
     operation_id = "relink",
-    params(CommunityPath, TrusteePath),
     responses((status = 201, description = "The link", body = TrusteeLink))
 )]
 fn replace_link(call: StaffCall, path: PathParams<TrusteePath>) -> PendingAnswer {
@@ -232,7 +225,6 @@ fn replace_link(call: StaffCall, path: PathParams<TrusteePath>) -> PendingAnswer
     path = "/api/v1/public/polls/{poll}/trustees",
     tag = "public",
     operation_id = "holders",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "The trustees",

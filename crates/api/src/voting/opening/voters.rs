@@ -59,7 +59,7 @@ struct VoterListView {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "voters", {
         freeze_voters: Access::community(Permission::Conduct),
         show_voters: Access::community(Permission::See).read_only(),
         export_voters: Access::community(Permission::Conduct),
@@ -88,10 +88,7 @@ fn voters_reply(status: u16, frozen_voters: FrozenVoters) -> Result<Reply> {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters",
-    tag = "voters",
     operation_id = "freeze",
-    params(PollPath),
-    request_body = NewVoters,
     responses((status = 201, description = "Frozen", body = VoterListView))
 )]
 async fn freeze_voters(
@@ -141,9 +138,7 @@ async fn freeze_voters(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/voters",
-    tag = "voters",
     operation_id = "show",
-    params(PollPath),
     responses((status = 200, description = "The voters", body = VoterListView))
 )]
 fn show_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -160,9 +155,7 @@ fn show_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters/export",
-    tag = "voters",
     operation_id = "export",
-    params(PollPath),
     responses((status = 200, description = "voters.json", body = Object))
 )]
 fn export_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -181,9 +174,7 @@ fn export_voters(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters/points",
-    tag = "voters",
     operation_id = "import",
-    params(PollPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",

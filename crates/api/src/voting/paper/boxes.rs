@@ -17,7 +17,7 @@ use yepiao_server::{
 use yepiao_store::ids::AccountId;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "papers", {
         show_boxes: Access::poll(Permission::SeePapers).read_only(),
         confirm_box: Access::poll(Permission::EmptyBoxes),
         record_box_opening: Access::poll(Permission::EmptyBoxes),
@@ -200,8 +200,6 @@ impl BallotBox {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
-    tag = "papers",
-    params(PollPath),
     responses((status = 200, description = "The openings", body = Boxes))
 )]
 fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -264,9 +262,6 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",
-    tag = "papers",
-    params(PollPath),
-    request_body = NewBoxSeal,
     responses((status = 204, description = "Recorded"))
 )]
 fn confirm_box(
@@ -294,9 +289,6 @@ fn confirm_box(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
-    tag = "papers",
-    params(PollPath),
-    request_body = BoxOpening,
     responses((status = 204, description = "Recorded"))
 )]
 fn record_box_opening(

@@ -364,7 +364,7 @@ struct PaperDraft {
 pub(super) fn routes(router: &mut Router) {
     let totals_readers =
         Access::poll(Permission::SeePapers).described_as(Callers::With(Permission::SeePaperTotals));
-    add_routes!(router, {
+    add_routes!(router, "papers", {
         list_areas: Access::counters(),
         create_draft_key: Access::counters(),
         describe_draft: Access::counters(),
@@ -386,9 +386,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers",
-    tag = "papers",
     operation_id = "show",
-    params(PollPath),
     responses((status = 200, description = "The paper ballots", body = Papers))
 )]
 fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -415,8 +413,6 @@ fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/areas",
-    tag = "papers",
-    params(PollPath),
     responses((status = 200, description = "The areas", body = PaperAreas))
 )]
 fn list_areas(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -438,8 +434,6 @@ fn list_areas(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/draft-key",
-    tag = "papers",
-    params(PollPath),
     responses((status = 200, description = "The key", body = PaperDraftKey))
 )]
 fn create_draft_key(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -458,9 +452,6 @@ fn create_draft_key(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswe
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/draft",
-    tag = "papers",
-    params(PollPath),
-    request_body = PaperDraft,
     responses((status = 204, description = "Recorded"))
 )]
 fn describe_draft(
@@ -485,10 +476,7 @@ fn describe_draft(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/tally",
-    tag = "papers",
     operation_id = "tally",
-    params(PollPath),
-    request_body = PaperTally,
     responses((status = 200, description = "Entered", body = Papers))
 )]
 fn submit_totals(
@@ -523,9 +511,7 @@ fn submit_totals(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/totals",
-    tag = "papers",
     operation_id = "totals",
-    params(PollPath),
     responses((status = 200, description = "The totals", body = PaperTotals))
 )]
 fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -549,8 +535,6 @@ fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
-    tag = "papers",
-    params(PollPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -577,9 +561,7 @@ fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
-    tag = "papers",
     operation_id = "keep_scan",
-    params(PollPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -607,8 +589,6 @@ async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Paylo
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
-    tag = "papers",
-    params(PollPath),
     responses((
         status = 200,
         description = "The scan",
@@ -651,10 +631,7 @@ async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/seal",
-    tag = "papers",
     operation_id = "seal",
-    params(PollPath),
-    request_body = PaperScan,
     responses((status = 200, description = "Sealed", body = SealedSheet))
 )]
 fn seal_count(call: StaffCall, path: PathParams<PollPath>, body: Body<PaperScan>) -> PendingAnswer {
@@ -674,10 +651,7 @@ fn seal_count(call: StaffCall, path: PathParams<PollPath>, body: Body<PaperScan>
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",
-    tag = "papers",
     operation_id = "begin_anew",
-    params(PollPath),
-    request_body = NewPaperRestart,
     responses((status = 200, description = "The paper ballots, to be counted again", body = Papers))
 )]
 fn restart_count(

@@ -18,7 +18,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "papers", {
         show_layout: Access::poll(Permission::SeePapers).read_only(),
         print_forms: Access::poll(Permission::HandlePapers).changing_nothing(),
     });
@@ -43,8 +43,6 @@ struct PaperLayout {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/layout",
-    tag = "papers",
-    params(PollPath),
     responses((status = 200, description = "The layout", body = PaperLayout))
 )]
 fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -67,10 +65,7 @@ fn show_layout(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/forms",
-    tag = "papers",
     operation_id = "forms",
-    params(PollPath, FormsQuery),
-    request_body = VoterQuery,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_forms(

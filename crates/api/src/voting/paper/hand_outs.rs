@@ -13,7 +13,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "papers", {
         show_hand_outs: Access::poll(Permission::HandOverPapers),
         record_hand_out: Access::poll(Permission::HandOverPapers),
     });
@@ -130,8 +130,6 @@ fn group_by_stairwell(addressees: Vec<Addressee>, wanted: Option<&String>) -> Ha
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs",
-    tag = "papers",
-    params(PollPath, HandOutQuery),
     responses((status = 200, description = "The building's stairwells", body = HandOuts))
 )]
 fn show_hand_outs(
@@ -169,9 +167,6 @@ fn show_hand_outs(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs",
-    tag = "papers",
-    params(PollPath),
-    request_body = NewHandOut,
     responses((status = 201, description = "Recorded", body = HandOutList))
 )]
 fn record_hand_out(

@@ -265,7 +265,7 @@ impl ListRow for PaperSummary {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "papers", {
         list_papers: Access::poll(Permission::HandlePapers),
         create_papers: Access::poll(Permission::HandlePapers),
         issue_papers: Access::poll(Permission::HandlePapers),
@@ -285,10 +285,7 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers",
-    tag = "papers",
     operation_id = "print",
-    params(PollPath),
-    request_body = NewPapers,
     responses((status = 201, description = "Printed", body = PaperSerials))
 )]
 fn create_papers(
@@ -311,10 +308,7 @@ fn create_papers(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/issue",
-    tag = "papers",
     operation_id = "issue",
-    params(PollPath),
-    request_body = NewIssue,
     responses((
         status = 200,
         description = "The issued ballots, with the details on their labels",
@@ -365,10 +359,7 @@ fn issue_papers(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-over",
-    tag = "papers",
     operation_id = "hand_over",
-    params(PollPath),
-    request_body = PaperSerialBody,
     responses((status = 200, description = "The ballot and its voter", body = IssuedPaperView))
 )]
 fn record_handover(
@@ -395,10 +386,7 @@ fn record_handover(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/return",
-    tag = "papers",
     operation_id = "receive",
-    params(PollPath),
-    request_body = ReturnedPaperBody,
     responses((
         status = 200,
         description = "What to do with the envelope",
@@ -433,9 +421,7 @@ fn receive_paper(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/list",
-    tag = "papers",
     operation_id = "list",
-    params(PollPath, ListQuery<PaperSummary>),
     responses((
         status = 200,
         description = "A page, oldest first",

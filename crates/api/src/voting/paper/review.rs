@@ -20,7 +20,7 @@ use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 use super::{PaperSerialBody, ReceivedPaperView};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "papers", {
         show_envelope_review: Access::poll(Permission::EmptyBoxes),
         look_up_envelope: Access::poll(Permission::EmptyBoxes),
         reverse_rejection: Access::poll(Permission::EmptyBoxes),
@@ -217,8 +217,6 @@ struct NewReversal {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/review",
-    tag = "papers",
-    params(PollPath),
     responses((status = 200, description = "The envelopes, by voter", body = EnvelopeReview))
 )]
 fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -253,9 +251,6 @@ fn show_envelope_review(call: StaffCall, path: PathParams<PollPath>) -> PendingA
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/look-up",
-    tag = "papers",
-    params(PollPath),
-    request_body = PaperSerialBody,
     responses((status = 200, description = "The envelope", body = FoundEnvelope))
 )]
 fn look_up_envelope(
@@ -282,9 +277,6 @@ fn look_up_envelope(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/reversals",
-    tag = "papers",
-    params(PollPath),
-    request_body = NewReversal,
     responses((
         status = 200,
         description = "What to do with the envelope",
@@ -312,9 +304,6 @@ fn reverse_rejection(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/settlements",
-    tag = "papers",
-    params(PollPath),
-    request_body = PaperSerialBody,
     responses((status = 204, description = "Recorded"))
 )]
 fn choose_envelope(

@@ -10,7 +10,7 @@ use yepiao_server::{
 use crate::voting::polls::lock_for_update;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         set_contact: Access::community(Permission::Prepare),
     });
 }
@@ -22,10 +22,8 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/contact",
-    tag = "polls",
     operation_id = "set",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = PollContact,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
 )]
 fn set_contact(

@@ -238,7 +238,7 @@ struct PollListItem {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         list_polls: Access::community(Permission::See).read_only(),
         create_poll: Access::community(Permission::Prepare),
         show_poll: Access::community(Permission::See).read_only(),
@@ -293,9 +293,7 @@ fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: Timestamp) -> Page<Pol
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls",
-    tag = "polls",
     operation_id = "list",
-    params(CommunityPath, PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -324,10 +322,7 @@ fn list_polls(call: StaffCall, page: QueryParams<PageQuery>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls",
-    tag = "polls",
     operation_id = "begin",
-    params(CommunityPath),
-    request_body = PollBody,
     responses((
         status = 201,
         description = "A draft",
@@ -351,9 +346,7 @@ fn create_poll(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}",
-    tag = "polls",
     operation_id = "show",
-    params(PollPath),
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
 fn show_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -366,10 +359,8 @@ fn show_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}",
-    tag = "polls",
     operation_id = "change",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = PollBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
 )]
 fn update_poll(

@@ -122,7 +122,7 @@ impl Handover {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         show_handover: Access::community(Permission::Prepare).read_only(),
         begin_next_vote: Access::community(Permission::Prepare),
     });
@@ -144,8 +144,6 @@ fn load_last_poll(
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/next",
-    tag = "polls",
-    params(PollPath),
     responses((status = 200, description = "The inherited settings", body = Handover))
 )]
 fn show_handover(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -162,9 +160,6 @@ fn show_handover(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/next",
-    tag = "polls",
-    params(PollPath),
-    request_body = PollBody,
     responses((
         status = 201,
         description = "A draft",

@@ -20,9 +20,9 @@ use yepiao_server::render::workbook::Cell;
 use yepiao_server::state::limits::Submission;
 use yepiao_server::views::rolls::{Address, RollVoter, Unit};
 use yepiao_server::{
-    Access, Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    PollPath, Public, PublicPollPath, QueryParams, Rfc3339, Router, StaffCall, add_routes,
-    parse_cursor_key, to_rfc3339,
+    Access, Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath,
+    Public, PublicPollPath, QueryParams, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key,
+    to_rfc3339,
 };
 use yepiao_store::TextEnum;
 use yepiao_store::ids::PollId;
@@ -423,7 +423,7 @@ impl ListRow for Objection {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "objections", {
         list_objections: Access::community(Permission::SeeObjections).read_only(),
         show_objection: Access::community(Permission::SeeObjections),
         show_objected_ballots: Access::community(Permission::SeeCastDetails),
@@ -440,9 +440,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/objections",
-    tag = "objections",
     operation_id = "list",
-    params(PollPath, AnsweredQuery, ListQuery<Objection>),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -471,9 +469,7 @@ fn list_objections(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look",
-    tag = "objections",
     operation_id = "look",
-    params(CommunityPath, ObjectionPath),
     responses((status = 200, description = "The objection", body = ObjectionDetails))
 )]
 fn show_objection(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAnswer {
@@ -502,9 +498,7 @@ fn show_objection(call: StaffCall, path: PathParams<ObjectionPath>) -> PendingAn
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
-    tag = "objections",
     operation_id = "look_at_ballots",
-    params(CommunityPath, ObjectionPath),
     responses((
         status = 200,
         description = "The flat's voters and their ballots",
@@ -530,13 +524,10 @@ fn show_objected_ballots(call: StaffCall, path: PathParams<ObjectionPath>) -> Pe
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
-    tag = "objections",
     operation_id = "answer_one",
     params(
-        CommunityPath, ObjectionPath,
         ("If-Match" = String, Header, description = "The objection's version, in quotation marks")
     ),
-    request_body = NewAnswer,
     responses((
         status = 200,
         description = "Answered",
@@ -573,10 +564,7 @@ fn answer_objection(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/objection-answers",
-    tag = "objections",
     operation_id = "answer_many",
-    params(PollPath),
-    request_body = BulkAnswerBody,
     responses((
         status = 200,
         description = "The newly answered objections",
@@ -604,7 +592,6 @@ fn answer_objections(
     path = "/api/v1/public/polls/{poll}/objections",
     tag = "public",
     operation_id = "public_list",
-    params(PublicPollPath, PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -641,16 +628,12 @@ fn list_public_objections(
     path = "/api/v1/public/polls/{poll}/objections",
     tag = "public",
     operation_id = "raise",
-    request_body = NewObjection,
-    params(
-        PublicPollPath,
-        (
-            "Yepiao-Secret" = Option<String>,
-            Header,
-            nullable = false,
-            description = "An owner token, to object as a signed-in owner"
-        )
-    ),
+    params((
+        "Yepiao-Secret" = Option<String>,
+        Header,
+        nullable = false,
+        description = "An owner token, to object as a signed-in owner"
+    )),
     responses((status = 201, description = "The objection's number", body = CreatedObjection))
 )]
 async fn raise_objection(

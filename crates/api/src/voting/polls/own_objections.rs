@@ -32,7 +32,7 @@ struct OwnObjections {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         list_own_objections: Public,
         add_to_objection: Public,
     });
@@ -45,8 +45,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/owner/objections",
-    tag = "public",
-    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner token")),
+    params(("Yepiao-Secret" = String, Header, description = "The owner token")),
     responses((
         status = 200,
         description = "The objections, including their full text",
@@ -75,12 +74,7 @@ fn list_own_objections(call: Call, path: PathParams<CommunityPath>) -> PendingAn
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/objections/{objection}/additions",
-    tag = "public",
-    params(
-        PublicObjectionPath,
-        ("Yepiao-Secret" = String, Header, description = "The owner token")
-    ),
-    request_body = NewAddition,
+    params(("Yepiao-Secret" = String, Header, description = "The owner token")),
     responses((status = 204, description = "Stored"))
 )]
 async fn add_to_objection(

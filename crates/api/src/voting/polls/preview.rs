@@ -110,7 +110,7 @@ fn parse_meeting(opens: &str, closes: &str) -> Result<Meeting, Error> {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         preview_step: Access::community(Permission::Conduct).changing_nothing(),
     });
 }
@@ -122,10 +122,8 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/preview",
-    tag = "polls",
     operation_id = "preview_step",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = PreviewStepBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((
         status = 200,
         description = "The outcome that the step would have",

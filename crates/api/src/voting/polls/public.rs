@@ -37,7 +37,7 @@ struct PublicPollListItem {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "public", {
         list_all_polls: Public,
         list_polls: Public,
         show_poll: Public,
@@ -54,9 +54,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls",
-    tag = "public",
     operation_id = "list_polls",
-    params(SearchQuery),
     responses((
         status = 200,
         description = "A page, newest first",
@@ -96,9 +94,7 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/polls",
-    tag = "public",
     operation_id = "list",
-    params(CommunityPath, PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -128,9 +124,7 @@ fn list_polls(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}",
-    tag = "public",
     operation_id = "show",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "The poll",
@@ -172,9 +166,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/steps",
-    tag = "public",
     operation_id = "steps_taken",
-    params(PublicPollPath, PageQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
@@ -202,9 +194,7 @@ fn list_steps(
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/package.json",
-    tag = "public",
     operation_id = "package",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "Canonical JSON",
@@ -255,9 +245,7 @@ struct PublicRoll {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/roll",
-    tag = "public",
     operation_id = "roll",
-    params(PublicPollPath, VotersQuery),
     responses((status = 200, description = "A page", body = PublicRoll, headers(("ETag" = String))))
 )]
 fn list_voters(
@@ -320,9 +308,7 @@ struct RollCorrections {
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/roll/corrections",
-    tag = "public",
     operation_id = "roll_corrections",
-    params(PublicPollPath, PageQuery),
     responses((
         status = 200,
         description = "A page, by building, stairwell and room",

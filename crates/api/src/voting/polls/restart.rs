@@ -9,7 +9,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         restart_poll: Access::community(Permission::Conduct),
     });
 }
@@ -27,9 +27,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
-    tag = "polls",
     operation_id = "begin_again",
-    params(PollPath),
     responses((
         status = 201,
         description = "A draft",

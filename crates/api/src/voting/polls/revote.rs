@@ -8,7 +8,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         create_revote: Access::community(Permission::Conduct),
         create_run_off: Access::community(Permission::Conduct),
     });
@@ -22,9 +22,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/revote",
-    tag = "polls",
     operation_id = "begin_revote",
-    params(PollPath),
     responses((status = 201, description = "Started", body = Poll, headers(("ETag" = String))))
 )]
 fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -44,9 +42,7 @@ fn create_revote(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/run-off",
-    tag = "polls",
     operation_id = "create_run_off",
-    params(PollPath),
     responses((status = 201, description = "A draft", body = Poll, headers(("ETag" = String))))
 )]
 fn create_run_off(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {

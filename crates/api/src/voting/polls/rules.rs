@@ -13,8 +13,8 @@ use yepiao_flows::{CommunityAccess, Context, OptionExt, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_server::{
-    Access, Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
-    Result, Router, StaffCall, add_routes,
+    Access, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath, Result,
+    Router, StaffCall, add_routes,
 };
 use yepiao_store::ids::{CommunityId, Entity};
 
@@ -171,7 +171,7 @@ fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         show_rules: Access::community(Permission::See).read_only(),
         choose_rules: Access::community(Permission::Conduct),
         show_public_rules: Public,
@@ -185,9 +185,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/rules",
-    tag = "polls",
     operation_id = "show_estate_rules",
-    params(CommunityPath),
     responses((
         status = 200,
         description = "The saved changes",
@@ -214,10 +212,8 @@ fn community_rules_reply(ctx: &mut Context<'_>, access: &CommunityAccess) -> Res
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/rules",
-    tag = "polls",
     operation_id = "save_estate_rules",
-    params(CommunityPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = RuleOverridesBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((
         status = 200,
         description = "Saved",
@@ -239,9 +235,7 @@ fn save_community_rules(call: StaffCall, body: Body<RuleOverridesBody>) -> Pendi
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/rules",
-    tag = "polls",
     operation_id = "rules_shown",
-    params(PollPath),
     responses((status = 200, description = "The rules with their sources", body = PollRules))
 )]
 fn show_rules(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -258,9 +252,7 @@ fn show_rules(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/rules",
-    tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The poll's latest ETag")),
-    request_body = RuleOverridesBody,
+    params(("If-Match" = String, Header, description = "The poll's latest ETag")),
     responses((
         status = 200,
         description = "The updated poll",
@@ -292,7 +284,6 @@ fn choose_rules(
     path = "/api/v1/public/polls/{poll}/rules",
     tag = "public",
     operation_id = "public_rules",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "The rules with their sources",
@@ -323,7 +314,6 @@ fn show_public_rules(call: Call, path: PathParams<PublicPollPath>) -> PendingAns
     path = "/api/v1/public/polls/{poll}/rules.toml",
     tag = "public",
     operation_id = "rules_text",
-    params(PublicPollPath),
     responses((
         status = 200,
         description = "TOML",

@@ -6,8 +6,8 @@ use yepiao_flows::Permission;
 use yepiao_flows::voting::polls;
 use yepiao_server::http::reply;
 use yepiao_server::{
-    Access, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath,
-    QueryParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+    Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339,
+    Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::base::cursor::StaffCursor;
@@ -41,7 +41,7 @@ struct PollStaffMember {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         list_staff: Access::community(Permission::SeeStaff).read_only(),
         appoint_member: Access::community(Permission::Conduct),
         dismiss_member: Access::community(Permission::Conduct),
@@ -54,9 +54,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/staff",
-    tag = "polls",
     operation_id = "serving",
-    params(PollPath, PageQuery),
     responses((
         status = 200,
         description = "A page, ordered by account and role",
@@ -98,9 +96,7 @@ fn list_staff(
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
-    tag = "polls",
     operation_id = "name",
-    params(CommunityPath, StaffRolePath),
     responses((status = 204, description = "Appointed, or already held the role"))
 )]
 fn appoint_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAnswer {
@@ -117,9 +113,7 @@ fn appoint_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAn
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
-    tag = "polls",
     operation_id = "dismiss",
-    params(CommunityPath, StaffRolePath),
     responses((status = 204, description = "Removed"))
 )]
 fn dismiss_member(call: StaffCall, path: PathParams<StaffRolePath>) -> PendingAnswer {

@@ -137,7 +137,7 @@ pub(super) struct StepView {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         publish_roll: Access::community(Permission::Conduct),
         open_nomination: Access::community(Permission::Conduct),
         open_voting: Access::community(Permission::Conduct),
@@ -180,9 +180,7 @@ pub(super) fn to_step_page(steps: Vec<Step>, limit: i64) -> Page<StepView> {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/publish-roll",
-    tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = PublishRollBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
 )]
 fn publish_roll(
@@ -205,10 +203,8 @@ fn publish_roll(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/announce",
-    tag = "polls",
     operation_id = "announce",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = Announcement,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
 fn announce_meeting(
@@ -245,9 +241,7 @@ fn announce_meeting(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/open-nomination",
-    tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = AdvanceBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
 fn open_nomination(
@@ -277,10 +271,8 @@ fn open_nomination(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/open",
-    tag = "polls",
     operation_id = "open_voting",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = AdvanceBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
 fn open_voting(
@@ -303,9 +295,7 @@ fn open_voting(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/go-back",
-    tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = GoBackBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
 fn go_back(call: StaffCall, path: PathParams<PollPath>, body: Body<GoBackBody>) -> PendingAnswer {
@@ -330,10 +320,8 @@ fn go_back(call: StaffCall, path: PathParams<PollPath>, body: Body<GoBackBody>) 
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/cancel",
-    tag = "polls",
     operation_id = "cancel",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = Cancellation,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Cancelled", body = Poll, headers(("ETag" = String))))
 )]
 fn cancel_poll(
@@ -356,8 +344,7 @@ fn cancel_poll(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/publish-result",
-    tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
 )]
 fn publish_result(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -376,9 +363,7 @@ fn publish_result(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer 
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers",
-    tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = EarlyResultBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
 )]
 fn publish_result_before_answers(
@@ -402,9 +387,7 @@ fn publish_result_before_answers(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/make-final",
-    tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
-    request_body = AdvanceBody,
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Final", body = Poll, headers(("ETag" = String))))
 )]
 fn make_final(
@@ -427,9 +410,8 @@ fn make_final(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/file",
-    tag = "polls",
     operation_id = "file",
-    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
+    params(("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Filed", body = Poll, headers(("ETag" = String))))
 )]
 fn file_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {

@@ -13,7 +13,7 @@ use yepiao_server::{
 };
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         announce_lot: Access::community(Permission::Conduct),
         enter_seed: Access::community(Permission::Conduct),
         show_lot: Public,
@@ -103,9 +103,6 @@ impl From<TieDrawState> for TieLot {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/tie-lot",
-    tag = "polls",
-    params(PollPath),
-    request_body = NewLot,
     responses((status = 201, description = "Announced", body = TieLot))
 )]
 fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
@@ -125,9 +122,6 @@ fn announce_lot(call: StaffCall, path: PathParams<PollPath>, body: Body<NewLot>)
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/tie-lot/seed",
-    tag = "polls",
-    params(PollPath),
-    request_body = NewSeed,
     responses((status = 200, description = "Drawn", body = TieLot))
 )]
 fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
@@ -144,7 +138,6 @@ fn enter_seed(call: StaffCall, path: PathParams<PollPath>, body: Body<NewSeed>) 
     path = "/api/v1/public/polls/{poll}/tie-lot",
     tag = "public",
     operation_id = "public_lot",
-    params(PublicPollPath),
     responses((status = 200, description = "The draw", body = TieLot))
 )]
 fn show_lot(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {

@@ -247,7 +247,7 @@ impl NextStep {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "polls", {
         show_next_steps: Access::poll(Permission::See).read_only(),
     });
 }
@@ -256,9 +256,7 @@ pub(super) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/road",
-    tag = "polls",
     operation_id = "road",
-    params(PollPath, TimelineQuery),
     responses((
         status = 200,
         description = "The poll's steps with their times",

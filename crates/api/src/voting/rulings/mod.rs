@@ -10,8 +10,8 @@ use yepiao_flows::voting::{polls, rulings};
 use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, PathParams, PendingAnswer, PollPath, Router,
-    StaffCall, add_routes,
+    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
+    add_routes,
 };
 use yepiao_store::ids::PollId;
 
@@ -33,7 +33,7 @@ impl RulingPath {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "rulings", {
         show_rulings: Access::poll(Permission::Rule).read_only(),
         propose_ruling: Access::poll(Permission::Rule),
         confirm_ruling: Access::poll(Permission::Rule),
@@ -49,8 +49,6 @@ pub(crate) fn routes(router: &mut Router) {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/rulings",
-    tag = "rulings",
-    params(PollPath),
     responses((status = 200, description = "The rulings", body = Rulings))
 )]
 fn show_rulings(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
@@ -69,9 +67,6 @@ fn show_rulings(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/rulings",
-    tag = "rulings",
-    params(PollPath),
-    request_body = NewRuling,
     responses((status = 200, description = "The rulings, with your proposal", body = Rulings))
 )]
 fn propose_ruling(
@@ -100,8 +95,6 @@ fn propose_ruling(
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm",
-    tag = "rulings",
-    params(CommunityPath, RulingPath),
     responses((status = 200, description = "The rulings after the confirmation", body = Rulings))
 )]
 fn confirm_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswer {
@@ -120,8 +113,6 @@ fn confirm_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswe
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw",
-    tag = "rulings",
-    params(CommunityPath, RulingPath),
     responses((status = 200, description = "The remaining rulings", body = Rulings))
 )]
 fn withdraw_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnswer {
@@ -140,8 +131,6 @@ fn withdraw_ruling(call: StaffCall, path: PathParams<RulingPath>) -> PendingAnsw
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan",
-    tag = "rulings",
-    params(CommunityPath, RulingPath),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -170,8 +159,6 @@ async fn upload_order(call: StaffCall, path: PathParams<RulingPath>, payload: Pa
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan",
-    tag = "rulings",
-    params(CommunityPath, RulingPath),
     responses((
         status = 200,
         description = "The scan",

@@ -1,5 +1,6 @@
 //! The OpenAPI document: the descriptions of all routes, and the parts that they have in common.
 
+mod arguments;
 mod credentials;
 mod election;
 mod errors;
@@ -19,6 +20,7 @@ use utoipa::openapi::{
     SecurityRequirement, Server,
 };
 
+pub use self::arguments::{Argument, Inputs};
 use self::examples::Examples;
 pub use self::specifications::SPECIFICATIONS;
 pub use self::subset::keep_one_election;

@@ -24,7 +24,7 @@ use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId};
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, {
+    add_routes!(router, "filing", {
         print_sheet: Access::poll(Permission::See).described_as(Callers::With(Permission::SeeFiling)).except("For some sheets", &[Permission::SeeMandates, Permission::SeePapers]),
     });
 }
@@ -160,8 +160,6 @@ struct SheetPath {
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}",
-    tag = "filing",
-    params(SheetPath),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_sheet(call: StaffCall, path: PathParams<SheetPath>) -> Answer {
