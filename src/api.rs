@@ -1,7 +1,7 @@
 //! Runs the REST service inside another program.
 
 use yepiao_api::ROUTES;
-pub use yepiao_api::openapi;
+pub use yepiao_api::{election_openapi, openapi};
 use yepiao_flows::voting::log::continuity::Replication;
 pub use yepiao_server::{
     Keys, Rates, Running, Settings, Sms, StartFault, Time, Way, check_identity,

@@ -45,7 +45,7 @@ fn read_database(stored: &Stored) -> String {
 /// Returns the suffixes of the documented `GET` routes that have this prefix and no further
 /// parameters.
 fn list_routes(begin: &str) -> Vec<&'static str> {
-    let document = include_str!("../../openapi.yaml");
+    let document = include_str!("../../crates/api/all-operations.yaml");
     let lines =
         document.lines().zip(document.lines().skip(1)).filter(|(_, next)| *next == "    get:");
     let rests = lines.filter_map(|(line, _)| {

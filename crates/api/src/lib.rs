@@ -110,7 +110,12 @@ fn election_document() -> Result<OpenApi, String> {
     document::keep_one_election(full_document()?)
 }
 
-/// Returns the OpenAPI document as YAML, which is the content of `openapi.yaml`.
+/// Returns the operations of an election as YAML, which is the content of `openapi.yaml`.
+pub fn election_openapi() -> Result<String, String> {
+    document::to_yaml(&election_document()?)
+}
+
+/// Returns all operations as YAML, which is the content of `all-operations.yaml`.
 pub fn openapi() -> Result<String, String> {
     document::to_yaml(&full_document()?)
 }
@@ -120,7 +125,7 @@ pub fn openapi() -> Result<String, String> {
 static DOCUMENTS: [GeneratedFile; 4] = [
     GeneratedFile::new("/api/openapi.yaml", openapi),
     GeneratedFile::new("/api/openapi.json", || document::to_json(&full_document()?)),
-    GeneratedFile::new("/api/election.yaml", || document::to_yaml(&election_document()?)),
+    GeneratedFile::new("/api/election.yaml", election_openapi),
     GeneratedFile::new("/api/election.json", || document::to_json(&election_document()?)),
 ];
 

@@ -78,7 +78,7 @@ pub(super) fn run(
         "serve" => serve::run(matches, lang),
         "desktop" => desktop::run(matches, lang),
         "migrate" => options::migrate(matches, lang),
-        "openapi" => openapi::run(lang),
+        "openapi" => openapi::run(matches, lang),
         "pages" => pages::run(matches, lang),
         "doctor" => doctor::run(matches, lang),
         "secrets" => secrets::run(matches, lang),

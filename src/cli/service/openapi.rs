@@ -1,18 +1,28 @@
 //! `yepiao openapi`: prints the OpenAPI document, generated from the routes.
 
-use clap::Command;
+use clap::{Arg, ArgAction, ArgMatches, Command};
 use yepiao_election::language::Language;
 
 use crate::cli::terminal::print;
 use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
-    Command::new("openapi").about(
-        lang.pick("打印 REST 接口的 OpenAPI 说明", "print the REST service's OpenAPI document"),
-    )
+    let election = Arg::new("election").long("election").action(ArgAction::SetTrue).help(
+        lang.pick("只打印一次选举用到的接口", "print only the operations that an election needs"),
+    );
+    Command::new("openapi")
+        .about(
+            lang.pick("打印 REST 接口的 OpenAPI 说明", "print the REST service's OpenAPI document"),
+        )
+        .arg(election)
 }
 
-pub(super) fn run(lang: Language) -> Result<Exit, CommandError> {
-    print(&yepiao_api::openapi().map_err(CommandError)?, lang)?;
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
+    let describe = if matches.get_flag("election") {
+        yepiao_api::election_openapi
+    } else {
+        yepiao_api::openapi
+    };
+    print(&describe().map_err(CommandError)?, lang)?;
     Ok(Exit::Good)
 }

@@ -54,7 +54,8 @@ fn is_kept_out(response: &str) -> bool {
 
 /// Every method and path, as in `GET /v/{poll}`.
 fn list_routes() -> Vec<String> {
-    let document: Value = serde_norway::from_str(include_str!("../../../openapi.yaml")).unwrap();
+    let document: Value =
+        serde_norway::from_str(include_str!("../../../crates/api/all-operations.yaml")).unwrap();
     let documented = document["paths"].as_object().unwrap().iter().flat_map(|(path, item)| {
         let methods = item.as_object().unwrap().keys();
         methods.map(move |method| format!("{} {path}", method.to_uppercase()))

@@ -8,12 +8,16 @@ use crate::support::document::{document, operations};
 
 #[test]
 fn openapi_yaml_is_up_to_date() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/openapi.yaml");
-    let file = std::fs::read_to_string(path).unwrap_or_default();
-    assert!(
-        file == yepiao::api::openapi().unwrap(),
-        "openapi.yaml is old: cargo run -- openapi > openapi.yaml"
-    );
+    for (path, current, options) in [
+        ("openapi.yaml", yepiao::api::election_openapi(), " --election"),
+        ("crates/api/all-operations.yaml", yepiao::api::openapi(), ""),
+    ] {
+        let file = std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR")));
+        assert!(
+            file.unwrap() == current.unwrap(),
+            "{path} is old: cargo run -- openapi{options} > {path}"
+        );
+    }
 }
 
 #[test]

@@ -25,7 +25,8 @@ pub(crate) fn operations(document: &Value) -> Vec<(String, String, Value)> {
 
 /// Returns the API's GET paths with the given prefix, optionally only those that take `parameter`.
 pub(crate) fn paths(prefix: &str, parameter: Option<&str>) -> Vec<String> {
-    let document: Value = serde_norway::from_str(include_str!("../../../openapi.yaml")).unwrap();
+    let document: Value =
+        serde_norway::from_str(include_str!("../../../crates/api/all-operations.yaml")).unwrap();
     let fits = |(path, item): &(&String, &Value)| {
         let named = |name: &str| {
             item["get"]["parameters"]

@@ -1,4 +1,4 @@
-//! Accounts for every operation in `openapi.yaml` whose method is not GET.
+//! Accounts for every operation in the API whose method is not GET.
 
 use std::sync::LazyLock;
 
@@ -159,7 +159,7 @@ static OPERATIONS: LazyLock<Vec<Operation>> = LazyLock::new(read_operations);
 
 /// The document is generated, so its indentation is regular enough to do without a YAML parser.
 fn read_operations() -> Vec<Operation> {
-    let mut lines = include_str!("../../../../openapi.yaml").lines();
+    let mut lines = include_str!("../../../../crates/api/all-operations.yaml").lines();
     let mut operations = Vec::new();
     let mut current = Operation::default();
 
@@ -211,7 +211,7 @@ fn every_operation_is_simulated_or_exempt() {
 
     for name in names {
         let exists = OPERATIONS.iter().any(|known| [known.id, known.tag].contains(&name));
-        assert!(exists, "openapi.yaml has no operation or tag called {name}");
+        assert!(exists, "The API has no operation or tag called {name}");
     }
 
     assert!(EXEMPTIONS.iter().all(|exemption| !exemption.reason.is_empty()));
