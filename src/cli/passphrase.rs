@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::terminal::{printable, shown};
-use super::{CommandError, files, vault};
+use super::{CommandError, vault};
 
 /// The minimum length of a new passphrase, since scrypt only slows guessing down.
 const MIN_CHARS: usize = 8;
@@ -28,9 +28,6 @@ const COMMON: [&str; 12] = [
     "admin",
     "yepiao",
 ];
-
-/// The size limit for a passphrase file.
-const MAX_FILE_BYTES: u64 = 4096;
 
 pub(super) fn argument(lang: Language) -> Arg {
     Arg::new("passphrase-file")
@@ -54,7 +51,7 @@ pub(super) fn ask(
     lang: Language,
 ) -> Result<Zeroizing<String>, CommandError> {
     match file(matches) {
-        Some(path) => read(path, lang),
+        Some(path) => vault::read_secret(path, lang),
         None => prompt_hidden(
             &format!("{} {}: ", lang.pick("请输入口令", "Passphrase for"), shown(protected_file)),
             lang,
@@ -69,7 +66,7 @@ pub(super) fn choose(
     lang: Language,
 ) -> Result<Zeroizing<String>, CommandError> {
     let passphrase = match file(matches) {
-        Some(path) => read(path, lang)?,
+        Some(path) => vault::read_secret(path, lang)?,
         None => {
             let first = prompt_hidden(
                 &format!(
@@ -138,19 +135,6 @@ fn prompt_hidden(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Comm
             "cannot prompt for a passphrase; run this in a terminal, or use --passphrase-file",
         );
         CommandError(format!("{text}: {}", printable(&error.to_string(), 200)))
-    })
-}
-
-/// Reads the first line of a file, which must be readable only by its owner.
-fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, CommandError> {
-    let bytes = files::as_utf8(vault::read_small(path, MAX_FILE_BYTES, lang)?);
-    files::check_private(path, lang)?;
-
-    let line = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    let line = std::str::from_utf8(line).map(|line| line.trim_end_matches('\r'));
-    line.map(|line| Zeroizing::new(line.to_owned())).map_err(|_| {
-        let text = lang.pick("口令文件不是 UTF-8 文本", "the passphrase file is not UTF-8 text");
-        CommandError(format!("{}: {text}", shown(path)))
     })
 }
 

@@ -226,6 +226,21 @@ pub(super) fn ensure_absent(path: &Path, lang: Language) -> Result<(), CommandEr
     Ok(())
 }
 
+/// Reads a secret from the first line of a file, which must be readable only by its owner.
+pub(super) fn read_secret(path: &Path, lang: Language) -> Result<Zeroizing<String>, CommandError> {
+    const MAX_BYTES: u64 = 4096;
+
+    let bytes = super::files::as_utf8(read_small(path, MAX_BYTES, lang)?);
+    super::files::check_private(path, lang)?;
+
+    let line = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
+    let line = std::str::from_utf8(line).map(|line| line.trim_end_matches('\r'));
+    line.map(|line| Zeroizing::new(line.to_owned())).map_err(|_| {
+        let text = lang.pick("不是 UTF-8 文本", "is not UTF-8 text");
+        CommandError(format!("{}: {text}", shown(path)))
+    })
+}
+
 /// Reads a regular file of at most `max_bytes` bytes.
 pub(super) fn read_small(
     path: &Path,

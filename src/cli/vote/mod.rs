@@ -37,7 +37,7 @@ use super::client::Client;
 use super::files::{self, NewFile};
 use super::terminal::{print, print_error, printable};
 use super::text::Chinese as _;
-use super::{CommandError, Exit, random};
+use super::{CommandError, Exit, random, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     let file = |name: &'static str, zh, en| {
@@ -93,6 +93,14 @@ pub(super) fn command(lang: Language) -> Command {
                         "connect here instead of to the link's address"
                     )
                 ),
+        )
+        .arg(
+            file(
+                "key-file",
+                "用已通过的业主登记的 key 确认身份，不用短信（文件权限 600）",
+                "use an approved registration's key instead of SMS (file mode 600)",
+            )
+            .conflicts_with_all(["witness", "official"]),
         )
         .arg(
             Arg::new("witness")
@@ -153,6 +161,9 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
         CommandError(what.to_owned())
     })?;
 
+    let key_file = matches.get_one::<PathBuf>("key-file");
+    let registration_key = key_file.map(|path| vault::read_secret(path, lang)).transpose()?;
+
     let server = matches.get_one::<String>("server").map_or(link.origin.as_str(), String::as_str);
     let client = Client::new(
         format!("{}/api/v1/public/polls/{}", server.trim_end_matches('/'), link.poll),
@@ -211,9 +222,12 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
         })?,
     };
 
-    let chosen = ["witness", "official"].into_iter().find(|level| matches.get_flag(level));
-    let token =
-        session::verify_identity(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?;
+    let token = if let Some(key) = &registration_key {
+        session::present_registration(&client, &session, key.trim())?
+    } else {
+        let chosen = ["witness", "official"].into_iter().find(|level| matches.get_flag(level));
+        session::verify_identity(&client, &poll.election, &slip, &session, chosen, &mut rng, lang)?
+    };
 
     let ballot = make_ballot(&poll.election, &secret, &selections, &mut rng, lang)?;
     let hints = (!matches.get_flag("compact"))

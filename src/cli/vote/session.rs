@@ -95,6 +95,18 @@ pub(in crate::cli) fn begin(
     })
 }
 
+/// Completes the second factor with the key of an approved registration. Returns the token for
+/// casting.
+pub(super) fn present_registration(
+    client: &Client,
+    session: &Session,
+    key: &str,
+) -> Result<Zeroizing<String>, RequestError> {
+    let body = json!({ "session": session.secret.as_str(), "passes": [key] });
+    let token = client.post("cast-sessions/check", &body, None)?;
+    Ok(Zeroizing::new(string_field(&token, "access_token")))
+}
+
 /// Completes the second factor, using the chosen ID method or the first one that the poll accepts.
 /// Returns the token for casting.
 pub(super) fn verify_identity(

@@ -9,6 +9,8 @@ use yepiao::election::log::note::Note;
 use yepiao::election::log::receipt::Receipt;
 
 use crate::builders::ballots::short_code;
+use crate::builders::enrolments::PhoneVote;
+use crate::builders::identity_checks::owner;
 use crate::builders::rolls::name;
 use crate::builders::sms::show_state;
 use crate::builders::{Voter, find_voter_by_room, last_four};
@@ -199,6 +201,30 @@ fn the_command_line_refers_a_voter_without_a_phone_to_the_staff() {
     open.attest(&teller, voter, &pairing).ok(204);
     assert!(child.wait().unwrap().success());
     assert_eq!(open.checkpoint().size, 2);
+}
+
+#[test]
+fn the_command_line_votes_with_a_registration_once_it_is_approved() {
+    let server = Server::on_sqlite();
+    let vote = PhoneVote::new(&server, 2);
+    let registration = vote.register_with_photo(&owner(0));
+
+    let mut key_file = yepiao_platform::private::temp_file_in(server.folder()).unwrap();
+    writeln!(key_file, "{}", registration.key).unwrap();
+    let options = ["--key-file", key_file.path().to_str().unwrap()];
+    let try_vote = |voter: usize| {
+        let (mut child, mut output) = start_vote(&server, &vote.open.voters[voter], &options);
+        let mut prompts = String::new();
+        output.read_to_string(&mut prompts).unwrap();
+        assert!(!prompts.contains(&registration.key), "{prompts}");
+        child.wait().unwrap().code()
+    };
+
+    assert_eq!(try_vote(0), Some(2), "nobody has approved her yet");
+    registration.approve(&vote.member).ok(200);
+    assert_eq!(try_vote(1), Some(2), "this is her neighbour's slip");
+    assert_eq!(try_vote(0), Some(0));
+    assert_eq!(vote.open.checkpoint().size, 2);
 }
 
 #[test]
