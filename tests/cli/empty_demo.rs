@@ -1,4 +1,4 @@
-//! Tests edge cases of `yepiao demo --empty`. `tests/checks/api-docs` covers the tutorial.
+//! Tests edge cases of `yepiao demo --empty`. `tests/checks/released-programs` holds an election.
 
 use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;

@@ -89,7 +89,7 @@ fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
         Language::Chinese => format!(
             "空的演示小区已就绪。这里没有秘密，不能用于真实的表决。\n\n  \
              API={origin}/api\n\n\
-             教程：docs/api/tutorial.zh-CN.md\n\
+             用法：docs/demo.md\n\
              接口文档：{origin}/api/docs\n\
              工作台：{origin}/desk （账号 {login}，密码 {password}）\n\n\
              按 Ctrl-C 停止，数据随即删除。\n"
@@ -98,7 +98,7 @@ fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
             "An empty community is ready. Nothing here is secret, so never use it for a real \
              vote.\n\n\
              \x20 API={origin}/api\n\n\
-             Tutorial:   docs/api/tutorial.md\n\
+             Guide:      docs/demo.md\n\
              Reference:  {origin}/api/docs\n\
              Console:    {origin}/desk ({login}, password {password})\n\n\
              Press Ctrl-C to stop and delete the data.\n"
