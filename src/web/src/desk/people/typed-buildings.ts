@@ -8,7 +8,7 @@ export interface TypedBuildings {
   readonly unknown: readonly string[];
 }
 
-const splitRange = (text: string): string[] => text.split(/[-－—~～到至]+/);
+const splitRange = (text: string): string[] => text.replace(/[-－—~～到至]+/g, '-').split('-');
 
 function findInRange(text: string, roll: readonly string[]): string[] {
   const ends = splitRange(text).map((end) => Number(toBuildingKey(end) || Number.NaN));
