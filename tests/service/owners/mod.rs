@@ -8,6 +8,7 @@ mod flat_reading;
 mod flat_sync;
 mod import_limits;
 mod json_rows;
+mod json_rows_taken;
 mod large;
 mod messages;
 mod namesakes;

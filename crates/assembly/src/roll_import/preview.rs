@@ -76,6 +76,8 @@ pub struct Preview {
     pub omitted_zone: Option<String>,
     /// The positions in [`Self::taken`] of the owners whose death a reviewer has confirmed.
     pub deceased: BTreeSet<usize>,
+    /// Whether rows without an ID number were accepted without asking anybody.
+    pub accepts_blank_ids: bool,
     pub(super) open_rows: BTreeMap<RowPosition, OpenRow>,
     counting: Counting,
 }
@@ -188,6 +190,7 @@ pub fn preview(
         assumed,
         omitted_zone,
         deceased,
+        accepts_blank_ids: book.accepts_blank_ids(),
         open_rows,
         counting,
     })

@@ -45,6 +45,8 @@ pub(super) struct Reading {
     recognised: BTreeSet<RowPosition>,
     /// Whether rows are accepted without an ID number, because the whole file has none.
     accepts_missing_ids: bool,
+    /// Whether a row is accepted if its own ID number is blank.
+    accepts_blank_ids: bool,
 }
 
 impl Reading {
@@ -56,8 +58,9 @@ impl Reading {
         today: Date,
     ) -> Self {
         let accepts_missing_ids = without_ids::is_accepted(book, layouts);
+        let accepts_blank_ids = book.accepts_blank_ids();
         let read = |decided| {
-            let mut reading = Self { accepts_missing_ids, ..Self::default() };
+            let mut reading = Self { accepts_missing_ids, accepts_blank_ids, ..Self::default() };
             for (table, layout) in layouts.iter().enumerate() {
                 reading.read_table(table, layout, layout.lines(book), decided, estate, today);
             }
@@ -192,6 +195,7 @@ impl Reading {
             }
 
             let needs_no_number = self.accepts_missing_ids
+                || (self.accepts_blank_ids && cells.text(Field::IdNumber).is_empty())
                 || (accepts_hidden && identity::is_hidden(&cells.text(Field::IdNumber)));
             confirmed.extend(needs_no_number.then_some(RowCode::IdMissing));
             self.drafts.push(draft(at, &cells, &mut above, confirmed, &section, today));

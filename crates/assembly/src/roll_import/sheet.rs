@@ -130,14 +130,17 @@ impl Sheet {
     }
 }
 
-/// What happens to the rows of a file that has no ID numbers at all.
+/// What happens to rows without an ID number.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum OnNoIds {
     /// They wait for a decision.
     #[default]
     Ask,
+    /// They are accepted if the whole file has none.
     Accept,
+    /// They are accepted even if other rows have one.
+    AcceptBlanks,
 }
 
 /// Differences between what a file shows and what was read, for reporting in the preview.
@@ -171,6 +174,17 @@ impl Book {
         for sheet in &mut self.sheets {
             sheet.on_no_ids = OnNoIds::Accept;
         }
+    }
+
+    /// Accepts every row whose ID number is blank. One that cannot be read still needs a decision.
+    pub fn accept_blank_ids(&mut self) {
+        for sheet in &mut self.sheets {
+            sheet.on_no_ids = OnNoIds::AcceptBlanks;
+        }
+    }
+
+    pub(super) fn accepts_blank_ids(&self) -> bool {
+        self.sheets.iter().all(|sheet| sheet.on_no_ids == OnNoIds::AcceptBlanks)
     }
 }
 

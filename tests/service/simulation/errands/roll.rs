@@ -21,6 +21,10 @@ fn abandon_import(scene: &Scene<'_>) -> Option<()> {
     let community = scene.community_as(Member);
     let row = json!({ "building": "9", "room": "901", "area_centi_m2": 8956, "name": "路人甲" });
     let begun = community.post("/roll/import-rows", &json!({ "rows": [row] }))?;
+    if begun["base"].is_string() {
+        // Taken at once, this row would replace every flat.
+        community.post("/roll/import-rows", &json!({ "rows": [row], "take": true }));
+    }
     let import = community.child("/roll/imports", &begun["id"]);
     import.post("/rows/look", &json!({ "line": 2 }));
 

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use actix_web::web;
+use actix_web::http::header::{HeaderValue, LOCATION};
+use actix_web::{ResponseError as _, web};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
@@ -14,19 +15,20 @@ use yepiao_flows::owners::rolls::complete::{CompletedImport, PreparedImport, Rep
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::owners::rolls::{complete, upload};
-use yepiao_flows::{Permission, Refusal};
+use yepiao_flows::{CommunityAccess, Context, Permission, Refusal};
 use yepiao_server::http::problem::{Code, Problem};
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::{Unit, Weights};
 use yepiao_server::{
-    Access, Answer, Body, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer,
-    QueryParams, Result, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
+    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
+    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
 };
 use yepiao_store::TextEnum;
 use yepiao_store::ids::{CommunityId, ImportId, RollId};
 use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
 use crate::owners::rolls::decisions::{CheckedChange, check_change};
+use crate::owners::rolls::json_rows::explain_waiting_rows;
 use crate::owners::rolls::versions::RollVersion;
 use crate::owners::rolls::views::{ColumnMapping, ImportWarning, Sheet};
 
@@ -77,6 +79,10 @@ pub(super) struct RollImport {
     /// The preview of the import's result. Missing once the import is completed or discarded.
     #[serde(skip_serializing_if = "Option::is_none")]
     preview: Option<ImportPreview>,
+    /// What the import changed. Present only in the response to rows that were sent with `take`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    result: Option<ImportResult>,
 }
 
 /// What the import would produce if it were completed now.
@@ -85,6 +91,7 @@ struct ImportPreview {
     sheets: Vec<Sheet>,
     /// The column mapping that users set by hand. Each key is a column's heading or letter, and
     /// each value is a field.
+    #[schema(value_type = BTreeMap<String, String>)]
     columns: ColumnMapping,
     /// Fields that have no column in the file and therefore get default values.
     assumed: Vec<&'static str>,
@@ -144,6 +151,7 @@ impl RollImport {
             base: base_id.map(String::from),
             roll: roll_id.map(String::from),
             preview,
+            result: None,
         }
     }
 }
@@ -200,7 +208,7 @@ impl ImportPreview {
 /// Options for saving an import as a new version of the roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = Taking)]
+#[schema(as = ImportOptions)]
 struct CompleteImportBody {
     /// Whether the area of parking spaces is counted. Defaults to the setting in the community's
     /// rule set.
@@ -283,20 +291,16 @@ pub(super) fn routes(router: &mut Router) {
         headers(("Location" = String), ("ETag" = String))
     ))
 )]
-async fn create_import(
-    call: StaffCall,
-    path: PathParams<CommunityPath>,
-    payload: web::Payload,
-) -> Answer {
-    start_import(call, path, payload, |content| Ok(upload::read(content)?)).await
+async fn create_import(call: StaffCall, payload: web::Payload) -> Answer {
+    start_import(call, payload, |content| Ok((upload::read(content)?, None))).await
 }
 
-/// Receives a roll, parses it with `read`, and stores it as a new import.
+/// Receives a roll, parses it with `read`, and stores it as a new import. If `read` returns options,
+/// the import is completed with them in the same request.
 pub(super) async fn start_import(
     call: StaffCall,
-    path: PathParams<CommunityPath>,
     payload: web::Payload,
-    read: impl FnOnce(&[u8]) -> Result<upload::File> + Send + 'static,
+    read: impl FnOnce(&[u8]) -> Result<(upload::File, Option<ReplaceOptions>)> + Send + 'static,
 ) -> Answer {
     let saved_mapping = call.query_value(|ctx, access| {
         let allowed = upload::check_may_begin(ctx, access);
@@ -311,22 +315,99 @@ pub(super) async fn start_import(
         Ok(saved_mapping) => {
             call.reserve_memory().await?;
             let content = bytes.clone();
-            let pack = move || -> Result<_> { Ok(read(&content)?.pack(saved_mapping)?) };
-            let packed = call.run_computation(pack).await?;
-            CheckedChange::Valid(packed.map_err(|failure| call.problem(failure))?)
+            let packed = call.run_computation(move || -> Result<_> {
+                let (file, options) = read(&content)?;
+                Ok((file.pack(saved_mapping)?, options))
+            });
+            match packed.await?.map_err(|failure| call.problem(failure))? {
+                (file, Some(options)) => return import_at_once(&call, bytes, file, options).await,
+                (file, None) => CheckedChange::Valid(file),
+            }
         }
         Err(refused) => refused,
     };
 
     call.write(bytes, move |ctx, access| {
-        let row = upload::begin(ctx, access, file.get()?)?;
-
-        let version = row.version;
-        let location = format!("/api/v1/communities/{}/roll/imports/{}", path.community, row.id);
-        let response = reply::with_version(reply::json(201, &RollImport::new(row, None))?, version);
-        Ok(reply::with_header(response, "Location", location))
+        created_reply(upload::begin(ctx, access, file.get()?)?, None)
     })
     .await
+}
+
+fn format_location(community: &CommunityId, import: &ImportId) -> String {
+    format!("/api/v1/communities/{community}/roll/imports/{import}")
+}
+
+fn created_reply(row: Import, result: Option<ImportResult>) -> Result<Reply> {
+    let version = row.version;
+    let location = format_location(&row.community_id, &row.id);
+    let response = reply::json(201, &RollImport { result, ..RollImport::new(row, None) })?;
+    Ok(reply::with_header(reply::with_version(response, version), "Location", location))
+}
+
+/// Starts an import of JSON rows and completes it. It stays open only if rows need review.
+async fn import_at_once(
+    call: &StaffCall,
+    body: web::Bytes,
+    file: upload::PackedFile,
+    options: ReplaceOptions,
+) -> Answer {
+    if let Some(stored) = call.find_stored_reply(body.clone()).await? {
+        return Ok(reply::send(stored));
+    }
+
+    let options = Arc::new(options);
+    let begin_options = options.clone();
+    let begun = call.write_value(move |ctx, access| {
+        let row = upload::begin(ctx, access, &file)?;
+        complete::check_may_replace(ctx, access, &row.id, &begin_options)?;
+        Ok((ImportPath { community: row.community_id, import: row.id }, row.version))
+    });
+    let (path, version) = begun.await?;
+
+    let answer = take_rows(call, body, &path, version, options).await;
+    if answer.is_err() {
+        // Open imports are limited, and the caller was not told about this one. If it cannot be
+        // discarded now, it expires like any other.
+        let discarded = call.write_value(move |ctx, access| {
+            Ok(complete::discard_import(ctx, access, &path.import, version)?)
+        });
+        drop(discarded.await);
+    }
+    answer
+}
+
+/// Completes a new import of JSON rows. `rows_wait` is returned as `Ok`, because it names the import.
+async fn take_rows(
+    call: &StaffCall,
+    body: web::Bytes,
+    path: &ImportPath,
+    version: i64,
+    options: Arc<ReplaceOptions>,
+) -> Answer {
+    let prepared = Arc::new(prepare_import(call, path, Ok(version), Some(options), None).await?);
+    if matches!(*prepared, CheckedChange::Refused(Refusal::RowsWait)) {
+        let draft = load_draft(call, path.import.clone()).await?;
+        let waiting = call.run_computation(move || draft.preview().map(|preview| preview.waiting));
+        let waiting = waiting.await?.map_err(|refusal| call.problem(refusal.into()))?;
+
+        let location = format_location(&path.community, &path.import);
+        let problem = call.problem(explain_waiting_rows(&waiting, &location).into());
+        let mut response = problem.error_response();
+        if let Ok(location) = HeaderValue::try_from(location) {
+            response.headers_mut().insert(LOCATION, location);
+        }
+        return Ok(response);
+    }
+    let has_changed_phones = write_row_batches(call, path, Ok(version), &prepared).await?;
+
+    let id = path.import.clone();
+    let response = call.write_reply(body, move |ctx, access| {
+        import::check_open(ctx, access, &id, version)?;
+        let (result, _) =
+            save_import(ctx, access, &id, version, prepared.get()?, has_changed_phones)?;
+        created_reply(import::load(ctx, access, &id)?.0, Some(result))
+    });
+    Ok(reply::send(response.await?))
 }
 
 /// Loads an import. If it is open, the request first reserves the memory for its file.
@@ -438,48 +519,6 @@ async fn complete_import(
     body: Body<CompleteImportBody>,
 ) -> Answer {
     let version = call.if_match_version();
-    let prepared = Arc::new(prepare_import(&call, &path, version, &body).await?);
-    let has_changed_phones = write_row_batches(&call, &path, version, &prepared).await?;
-
-    call.write(body.raw_bytes(), move |ctx, access| {
-        let version = version?;
-        import::check_open(ctx, access, &path.import, version)?;
-        body.read()?;
-        let CompletedImport { saved, has_changed } = complete::complete_import(
-            ctx,
-            access,
-            &path.import,
-            version,
-            prepared.get()?,
-            has_changed_phones,
-        )?;
-
-        let warnings = prepared.get()?.kept_units.iter().map(ImportWarning::from).collect();
-        let is_new_version = matches!(saved, SavedVersion::Created(_));
-        let roll = saved.version();
-        let location = format!("/api/v1/communities/{}/roll/versions/{}", path.community, roll.id);
-        let response = reply::json(
-            if is_new_version { 201 } else { 200 },
-            &ImportResult {
-                changed: has_changed,
-                is_new_version,
-                version: RollVersion::from_row(roll)?,
-                warnings,
-            },
-        )?;
-        Ok(reply::with_header(response, "Location", location))
-    })
-    .await
-}
-
-/// Checks an import, beginning with what needs no look at its rows, and prepares the data that will
-/// be written. It only reads, so it does not block other writers.
-async fn prepare_import(
-    call: &StaffCall,
-    path: &ImportPath,
-    version: Result<i64, Code>,
-    body: &Body<CompleteImportBody>,
-) -> Result<CheckedChange<PreparedImport>, Problem> {
     let request = body.read().ok();
     let parking_as_area = request.as_ref().and_then(|request| request.parking_as_area);
     let options = request.map(|request| {
@@ -491,6 +530,57 @@ async fn prepare_import(
         })
     });
 
+    let prepared = Arc::new(prepare_import(&call, &path, version, options, parking_as_area).await?);
+    let has_changed_phones = write_row_batches(&call, &path, version, &prepared).await?;
+
+    call.write(body.raw_bytes(), move |ctx, access| {
+        let version = version?;
+        import::check_open(ctx, access, &path.import, version)?;
+        body.read()?;
+        let (result, roll) =
+            save_import(ctx, access, &path.import, version, prepared.get()?, has_changed_phones)?;
+
+        let location = format!("/api/v1/communities/{}/roll/versions/{roll}", path.community);
+        let response = reply::json(if result.is_new_version { 201 } else { 200 }, &result)?;
+        Ok(reply::with_header(response, "Location", location))
+    })
+    .await
+}
+
+/// Completes a prepared import. Also returns the id of the roll's newest version.
+fn save_import(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &ImportId,
+    version: i64,
+    prepared: &PreparedImport,
+    has_changed_phones: bool,
+) -> Result<(ImportResult, RollId)> {
+    let CompletedImport { saved, has_changed } =
+        complete::complete_import(ctx, access, id, version, prepared, has_changed_phones)?;
+
+    let is_new_version = matches!(saved, SavedVersion::Created(_));
+    let roll = saved.version();
+    let roll_id = roll.id.clone();
+    let result = ImportResult {
+        changed: has_changed,
+        is_new_version,
+        version: RollVersion::from_row(roll)?,
+        warnings: prepared.kept_units.iter().map(ImportWarning::from).collect(),
+    };
+    Ok((result, roll_id))
+}
+
+/// Checks an import, beginning with what needs no look at its rows, and prepares the data that will
+/// be written. It only reads, so it does not block other writers. `options` is `None` if the
+/// request is invalid.
+async fn prepare_import(
+    call: &StaffCall,
+    path: &ImportPath,
+    version: Result<i64, Code>,
+    options: Option<Arc<ReplaceOptions>>,
+    parking_as_area: Option<bool>,
+) -> Result<CheckedChange<PreparedImport>, Problem> {
     let id = path.import.clone();
     let allowed = call.query_value(move |ctx, access| {
         let is_open = import::find_open_version(ctx, access, &id)?.is_some();

@@ -18,6 +18,15 @@ refusal_table! {
             "There are too many unfinished imports. Finish or discard some first"
         ]
     ),
+    /// A roll that was sent as JSON exceeds a limit of imports.
+    TooManyRows => (
+        413,
+        "roll_file_too_large",
+        [
+            "rows 的行数或文字太多；请分几次提交，并设置 keep_others",
+            "There are too many rows, or they have too much text. Send them in several imports with keep_others"
+        ]
+    ),
     /// Some rows still need a decision.
     RowsWait => (
         409,

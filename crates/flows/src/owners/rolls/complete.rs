@@ -129,7 +129,9 @@ pub(super) fn carry_decisions(
         carry_identities(ctx, base, units, phones, |owner| owner.identity().is_some())?;
         omitted::fill_gaps(ctx, base, units, preview)?;
         phone_changes::drop_stale_numbers(ctx, &base.community_id, phones)?;
-    } else if preview.taken.iter().all(|holder| holder.row.identity.is_none()) {
+    } else if preview.accepts_blank_ids
+        || preview.taken.iter().all(|holder| holder.row.identity.is_none())
+    {
         // Nobody is asked about this file's missing ID numbers, so it must not drop any.
         carry_identities(ctx, base, units, phones, |owner| owner.identity().is_some())?;
     } else {

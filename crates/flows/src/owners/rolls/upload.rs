@@ -55,12 +55,25 @@ pub fn read(bytes: &[u8]) -> Result<File> {
     Ok(File { digest: Digest::of(bytes), workbook, source: Source::Spreadsheet })
 }
 
-/// Like [`read`], for labelled rows that were parsed from `bytes`. Missing ID numbers always need a
-/// decision here, because documented clients expect to make one.
+/// Like [`read`], for labelled rows that were parsed from `bytes`. Missing ID numbers need a decision
+/// by default, because documented clients expect to make one.
 pub fn from_rows(bytes: &[u8], rows: &[Vec<(Field, String)>]) -> Result<File> {
-    let workbook = roll_import::tabulate(rows).map_err(Refusal::RollFile)?;
-    check_columns(&workbook)?;
+    let workbook = roll_import::tabulate(rows).map_err(refuse_rows)?;
+    recognise(&workbook, &Mapping::default()).map_err(refuse_rows)?;
     Ok(File { digest: Digest::of(bytes), workbook, source: Source::Rows })
+}
+
+/// The importer's own errors give advice about files, which the sender of rows cannot follow.
+fn refuse_rows(refusal: ImportRefusal) -> Error {
+    if matches!(refusal, ImportRefusal::TooLarge(_)) {
+        return Refusal::TooManyRows.into();
+    }
+
+    let messages = [
+        "从这些行里读不出房屋；每一行都要写一位业主的 building、room 和 area_centi_m2，不要带表头",
+        "No flat can be read from these rows. Each needs one owner's building, room and area_centi_m2, and none may hold headings",
+    ];
+    Error::field("/rows", "unknown", messages)
 }
 
 fn check_columns(workbook: &Book) -> Result<Vec<Layout>> {
@@ -83,10 +96,19 @@ pub struct PackedFile {
 }
 
 impl File {
+    /// Lets rows without an ID number pass unconfirmed. Their owners keep the numbers that the roll
+    /// has.
+    pub fn accept_blank_ids(&mut self) {
+        self.workbook.accept_blank_ids();
+    }
+
     /// Prepares the file for [`begin`]. Slow, so it is called without a database connection.
     pub fn pack(self, saved_mapping: Mapping) -> Result<PackedFile> {
         let cells = self.workbook.to_bytes().or_corrupt(CELLS_COLUMN)?;
-        check_size(cells.len())?;
+        check_size(cells.len()).map_err(|error| match self.source {
+            Source::Spreadsheet => error,
+            Source::Rows => Refusal::TooManyRows.into(),
+        })?;
 
         // The saved mapping corrects the headings of spreadsheets. It must not change what a
         // labelled value means, or make a file unreadable.
