@@ -378,7 +378,7 @@ pub(crate) fn rng() -> ChaCha20Rng {
 }
 
 impl Voter {
-    fn of(slip: &Value, poll: &str) -> Self {
+    pub(crate) fn of(slip: &Value, poll: &str) -> Self {
         Self::with(slip["link"].as_str().unwrap(), slip["number"].as_i64().unwrap(), poll)
     }
 

@@ -16,11 +16,11 @@ use yepiao::election::serial::Serial;
 use crate::builders::nominations::id_number;
 use crate::builders::notices::{begun, filled, request_freeze, seen};
 use crate::builders::trustees::Program;
-use crate::builders::{BOARDS, TRUSTEES, Voter, agenda, later, make_key};
+use crate::builders::{BOARDS, TRUSTEES, Voter, agenda, later, make_key, roll};
 use crate::prelude::*;
 use crate::support::database::read_text;
 use crate::support::races::race_with_lock;
-use crate::support::values::escaped;
+use crate::support::values::{escaped, text};
 use crate::support::wait::{Job, wait_for_round, wait_for_some};
 
 /// Asserts that the opening files match their digests, and returns the area credentials.
@@ -76,6 +76,54 @@ fn slips_can_be_printed_by_building_or_stairwell(server: &Server) {
     assert_eq!(rooms(&json!({ "building": "1", "stair": "2" })), ["1-2-101"]);
     assert_eq!(rooms(&json!({ "building": "2", "stair": "2" })), ["2-2-101"]);
     print(&json!({ "building": "2", "stair": "1" })).problem(422, "field_invalid");
+
+    // Each link names its picture.
+    for slip in print(&json!({})).ok(200)["slips"].as_array().unwrap() {
+        let path = text(&slip["qr_code_path"]);
+        assert_eq!(path, format!("{}/voters/{}/slip/code", poll.path, slip["number"]));
+        let picture = poll.chair.request("POST", path).send();
+        assert_eq!(picture.header("content-type"), Some("image/png"));
+    }
+}
+
+fn the_opening_freezes_the_voters_unless_it_is_refused(server: &Server) {
+    let operator = server.operator();
+    let mut poll = Announced::by(server, &operator, 0, &roll(2), &agenda(), &[]);
+    let trustees = make_key(server, &poll);
+    let voters = format!("{}/voters", poll.path);
+
+    let long = json!({ "extend_until": later(poll.waited, 400) });
+    poll.chair.post(&format!("{}/opening", poll.path), &long).problem(422, "extension_not_allowed");
+    poll.chair.get(&voters).problem(404, "not_found");
+
+    poll.prepares();
+    let frozen = poll.chair.get(&voters).ok(200);
+    assert_eq!(json!([frozen["made_by"], frozen["voters"]]), json!(["service", 2]));
+
+    // The chair issued both slips, but somebody else prints them.
+    let printer = server.sign_in(&operator.login, PASSWORD).add_staff(&poll.community, "chair");
+    let printed = printer.post(&format!("{}/slips/print", poll.path), &json!({})).ok(200);
+    let voter = Voter::of(&printed["slips"][0], &poll.poll);
+
+    let invitation = poll.chair.invite(&poll.community, "teller");
+    poll.chair.post("/api/v1/invitations/join", &json!({ "secret": invitation })).ok(204);
+    poll.office("PUT", &poll.chair, "teller").ok(204);
+    poll.wait(server, 21 * DAY);
+    let open = Open::without_slips(server, poll, trustees);
+    open.attest(&open.poll.chair, &voter, &open.page(&voter).pairing).problem(403, "same_hand");
+}
+
+fn the_opening_freezes_a_long_list_in_batches_and_can_be_retried(server: &Server) {
+    let poll = Announced::asking(server, &roll(1001), &agenda());
+    let prepare = || {
+        let request = poll.chair.request("POST", &format!("{}/opening", poll.path));
+        request.header("Idempotency-Key", "opening").json(&json!({})).send()
+    };
+    prepare().problem(409, "trustees_missing");
+
+    make_key(server, &poll);
+    assert_eq!(prepare().ok(201), prepare().ok(201));
+    assert_eq!(poll.chair.get(&format!("{}/voters", poll.path)).ok(200)["voters"], 1001);
 }
 
 fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
@@ -85,7 +133,7 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
 
     let opening = format!("{}/opening", poll.path);
     let early = json!({});
-    poll.chair.post(&opening, &early).problem(409, "voters_not_frozen");
+    poll.chair.post(&opening, &early).problem(409, "trustees_missing");
     let voters = format!("{}/voters", poll.path);
     let frozen = poll.chair.post(&voters, &json!({ "made_by": "authority" })).ok(201);
     assert_eq!((frozen["voters"].as_i64(), frozen["waiting"].as_i64()), (Some(2), Some(2)));
@@ -377,6 +425,8 @@ fn the_service_generates_credentials_if_the_owners_agree(server: &Server) {
 }
 
 stories!(
+    the_opening_freezes_the_voters_unless_it_is_refused,
+    the_opening_freezes_a_long_list_in_batches_and_can_be_retried,
     slips_can_be_printed_by_building_or_stairwell,
     a_scheduled_poll_is_opened_once_by_two_resumed_instances,
     a_poll_does_not_open_without_proof_that_its_notice_was_posted,

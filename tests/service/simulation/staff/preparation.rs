@@ -23,8 +23,11 @@ impl Run<'_> {
 
         if self.read(Actor::Chair, "/voters")["frozen_at"].is_null() {
             self.before(Step::LockVoters)?;
-            let body = json!({ "made_by": "service", "because": "业主同意由系统制作" });
-            return self.post(Actor::Chair, "/voters", &body).done();
+            // Without trustees to wait for, staff let the opening freeze the voters.
+            if !has_service_key {
+                let body = json!({ "made_by": "service", "because": "业主同意由系统制作" });
+                return self.post(Actor::Chair, "/voters", &body).done();
+            }
         }
 
         self.before(Step::LockOpening)?;

@@ -9,6 +9,8 @@ mod trustee;
 mod trustees;
 mod voters;
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
@@ -147,17 +149,33 @@ fn opening_reply(
 /// This locks all decisions made before the voting. Only the chair may do this, and only once. The
 /// poll then opens automatically at the announced time, if the posting records show that the
 /// meeting notice was posted for long enough.
+///
+/// Unless you have called `POST …/voters`, this also freezes the voters, and the service generates
+/// their credentials. You then count as the issuer of the slips, and cannot check voters' IDs.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/opening",
     operation_id = "prepare",
     responses((status = 201, description = "Prepared", body = OpeningView))
 )]
-fn prepare_opening(
+async fn prepare_opening(
     call: StaffCall,
     path: PathParams<PollPath>,
     body: Body<NewOpening>,
-) -> PendingAnswer {
+) -> Answer {
+    // A retried request finds the voters frozen, so it always reaches its stored response.
+    let id = path.poll.clone();
+    let request = body.clone();
+    let new_voters = call.query_value(move |ctx, access| {
+        let poll = polls::load(ctx, access, &id)?;
+        let service_key = request.read()?.service_key;
+        Ok(opening::prepare_missing_voters(ctx, access, &poll, service_key)?.map(Arc::new))
+    });
+    let new_voters = new_voters.await?;
+    if let Some(list) = &new_voters {
+        voters::write_voter_batches(&call, &path, list).await?;
+    }
+
     let service = call.shared_service();
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
@@ -181,9 +199,16 @@ fn prepare_opening(
                 .collect(),
         };
 
+        // Another request may have frozen the voters in the meantime.
+        if let Some(list) = &new_voters
+            && opening::voters::find_frozen_list(ctx, &path.poll)?.is_none()
+        {
+            opening::voters::freeze(ctx, access, &poll, list)?;
+        }
         let row = opening::prepare(ctx, access, &poll, &options)?;
         opening_reply(ctx, 201, &row)
     })
+    .await
 }
 
 /// Get the opening and the times at which the poll opens and closes.

@@ -14,6 +14,7 @@ use yepiao_flows::voting::opening::voters::{
 };
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Error, Permission, Refusal};
+use yepiao_server::http::problem::Problem;
 use yepiao_server::http::reply;
 use yepiao_server::{
     Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result,
@@ -84,7 +85,8 @@ fn voters_reply(status: u16, frozen_voters: FrozenVoters) -> Result<Reply> {
 /// Freeze the announced roll as the poll's voter list.
 ///
 /// This also sets who generates the credentials, and issues a slip to every voter. Only the chair
-/// may do this.
+/// may do this. `POST …/opening` does it too, so you need this call only for a credential authority
+/// or to print the slips earlier.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters",
@@ -109,29 +111,39 @@ async fn freeze_voters(
         // its stored response.
         match voters::prepare_list(ctx, access, &poll, issuer) {
             Err(Error::Refused(refusal)) => Ok(Err(refusal)),
-            prepared => Ok(Ok(prepared?)),
+            prepared => Ok(Ok(Arc::new(prepared?))),
         }
     });
-    let prepared: Arc<Result<PreparedVoterList, Refusal>> = Arc::new(pending_list.await?);
-
-    for batch in 0..Result::as_ref(&prepared).map_or(0, PreparedVoterList::batch_count) {
-        let path_copy = path.clone();
-        let prepared = prepared.clone();
-        call.write_value(move |ctx, access| {
-            let poll = polls::lock(ctx, access, &path_copy.poll)?;
-            let prepared = Result::as_ref(&prepared).map_err(|refusal| *refusal)?;
-            Ok(voters::write_batch(ctx, access, &poll, prepared, batch)?)
-        })
-        .await?;
+    let prepared: Result<Arc<PreparedVoterList>, Refusal> = pending_list.await?;
+    if let Ok(list) = &prepared {
+        write_voter_batches(&call, &path, list).await?;
     }
 
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
         let poll = polls::lock(ctx, access, &path.poll)?;
-        let prepared = Result::as_ref(&prepared).map_err(|refusal| *refusal)?;
+        let prepared = prepared.as_ref().map_err(|refusal| *refusal)?;
         voters_reply(201, voters::freeze(ctx, access, &poll, prepared)?)
     })
     .await
+}
+
+/// Writes a long voter list, with one transaction per batch. It stays hidden until it is frozen.
+pub(super) async fn write_voter_batches(
+    call: &StaffCall,
+    path: &PollPath,
+    list: &Arc<PreparedVoterList>,
+) -> Result<(), Problem> {
+    for batch in 0..list.batch_count() {
+        let id = path.poll.clone();
+        let list = list.clone();
+        call.write_value(move |ctx, access| {
+            let poll = polls::lock(ctx, access, &id)?;
+            Ok(voters::write_batch(ctx, access, &poll, &list, batch)?)
+        })
+        .await?;
+    }
+    Ok(())
 }
 
 /// Get the number of voters, and who generates their credentials.

@@ -23,7 +23,8 @@ pub mod trustees;
 pub mod voters;
 
 pub use prepare::{
-    OpeningOptions, file, find_opening, find_opening_row, load_log_key, prepare, summary,
+    OpeningOptions, file, find_opening, find_opening_row, load_log_key, prepare,
+    prepare_missing_voters, summary,
 };
 pub(crate) use prepare::{
     ParsedOpening, load_active_opening, load_credentials, load_opened_or_cancelled,

@@ -25,6 +25,7 @@ use crate::base::fields;
 use crate::owners::rolls;
 use crate::voting::log;
 use crate::voting::opening::service_key;
+use crate::voting::opening::voters::{self, CredentialSource, PreparedVoterList};
 use crate::voting::polls::{self, Poll};
 use crate::{
     CommunityAccess, Context, Error, Explanation, FieldError, InternalError, OptionExt, Refusal,
@@ -187,6 +188,38 @@ fn to_log_time(at: Timestamp) -> Result<u64> {
     Ok(u64::try_from(at)?)
 }
 
+/// Computes the voter list that the opening needs, with credentials from the service. Returns
+/// `None` if the voters are already frozen.
+///
+/// A long list is written before the opening, so missing trustees are reported here.
+pub fn prepare_missing_voters(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    uses_service_key: Option<bool>,
+) -> Result<Option<PreparedVoterList>> {
+    if voter::find_voter_list(ctx.conn, &poll.row.id)?.is_some() {
+        return Ok(None);
+    }
+
+    voters::check_announced(poll)?;
+    if !needs_service_key(ctx, poll, uses_service_key)? {
+        load_trustee_list(ctx, &poll.row.id)?;
+    }
+    voters::prepare_list(ctx, access, poll, CredentialSource::Service { reason: None }).map(Some)
+}
+
+fn needs_service_key(ctx: &mut Context<'_>, poll: &Poll, choice: Option<bool>) -> Result<bool> {
+    let has_trustees = trustee::find_ceremony(ctx.conn, &poll.row.id)?.is_some();
+    Ok(choice.unwrap_or(poll.is_paper_only() && !has_trustees))
+}
+
+/// The text of `trustees.json`. Refused until the key ceremony is complete.
+fn load_trustee_list(ctx: &mut Context<'_>, poll: &PollId) -> Result<String> {
+    let ceremony = trustee::find_ceremony(ctx.conn, poll)?.ok_or(Refusal::TrusteesUnnamed)?;
+    Ok(ceremony.list.ok_or(Refusal::TrusteesMissing)?)
+}
+
 /// Prepares the opening of an announced poll. This can be done only once. The poll opens
 /// automatically at the announced time.
 pub fn prepare(
@@ -205,15 +238,11 @@ pub fn prepare(
     }
 
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
-    let has_trustees = trustee::find_ceremony(ctx.conn, id)?.is_some();
-    if plan.uses_service_key.unwrap_or(poll.is_paper_only() && !has_trustees) {
+    if needs_service_key(ctx, poll, plan.uses_service_key)? {
         service_key::create(ctx, access, poll)?;
     }
 
-    let trustees = trustee::find_ceremony(ctx.conn, id)?
-        .ok_or(Refusal::TrusteesUnnamed)?
-        .list
-        .ok_or(Refusal::TrusteesMissing)?;
+    let trustees = load_trustee_list(ctx, id)?;
     let package = opening::get_package(ctx.conn, id)?;
     let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
     let roll = rolls::open_part(ctx, access.community(), &list.roll_version_id, &poll.scope)?;

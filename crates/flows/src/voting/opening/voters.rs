@@ -113,7 +113,7 @@ pub fn count_changed_phones(ctx: &mut Context<'_>, poll: &PollId) -> Result<i64>
 }
 
 /// Refuses unless the poll is announced and not open yet.
-fn check_announced(poll: &Poll) -> Result<()> {
+pub(super) fn check_announced(poll: &Poll) -> Result<()> {
     match poll.phase() {
         Phase::Announced => Ok(()),
         phase => Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
