@@ -222,7 +222,8 @@ fn early_forms_are_held_until_nominations_open(server: &Server) {
     election.nominate("102", &form()).asks(server, "POST", "/withdraw").send().ok(204);
 
     for nominee in [&by_code, &without_code] {
-        accept_in_person(&election, 0, nominee).problem(409, "nomination_closed");
+        let refused = accept_in_person(&election, 0, nominee).problem(409, "reviews_not_begun");
+        assert!(refused["detail"].as_str().unwrap().contains("日起可以开始审查"), "{refused}");
     }
 
     election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);

@@ -51,8 +51,8 @@ pub(crate) use publish::{
 };
 pub(crate) use review::count_awaiting_other_reviewer;
 pub use review::{
-    OwnReview, ReviewInput, find_own_review, get_details, get_photo, nominee, nominee_name, page,
-    reset_reviews, review,
+    OwnReview, ReviewInput, find_own_review, get, get_details, get_photo, nominee, nominee_name,
+    page, reset_reviews, review,
 };
 pub use rulings::{RemovalCause, match_nominee, remove_nominee};
 use serde::{Deserialize, Serialize};
@@ -573,6 +573,7 @@ fn convert_refusal(refusal: NominationRefusal) -> Error {
         NominationRefusal::Recommenders => Refusal::Recommenders,
         NominationRefusal::NoConsent => Refusal::NoConsent,
         NominationRefusal::Withdrawn => Refusal::NominationWithdrawn,
+        NominationRefusal::WrongPhase(Phase::RollPublished) => Refusal::ReviewsNotBegun,
         NominationRefusal::WrongPhase(_) => Refusal::NominationClosed,
         NominationRefusal::Review(refusal) => Refusal::Review(refusal),
     };

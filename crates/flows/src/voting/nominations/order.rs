@@ -182,8 +182,11 @@ pub(super) fn order_by_draw(
 
 /// Fails if the list of candidates can no longer be changed.
 pub(super) fn check_list_editable(poll: &Poll) -> Result<(), Refusal> {
-    let is_changeable = matches!(poll.phase(), Phase::Nominating | Phase::CandidatesPublished);
-    if is_changeable { Ok(()) } else { Err(Refusal::NominationClosed) }
+    match poll.phase() {
+        Phase::Nominating | Phase::CandidatesPublished => Ok(()),
+        Phase::RollPublished => Err(Refusal::ReviewsNotBegun),
+        _ => Err(Refusal::NominationClosed),
+    }
 }
 
 /// Announces a random draw among the accepted candidates, with the source of its seed and the

@@ -1,6 +1,6 @@
 //! Review of nominations (资格审查) by the preparatory group.
 
-use yepiao_assembly::course::Actor;
+use yepiao_assembly::course::{Actor, LegalPeriod, Phase};
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::nomination::review::{Person, Reason, Review, ReviewRefusal, Verdict};
 use yepiao_assembly::pasted::clean_text;
@@ -31,7 +31,9 @@ use crate::voting::nominations::offices::{
 };
 use crate::voting::nominations::{Content, StoredNomination, convert_refusal, load, load_all};
 use crate::voting::polls;
-use crate::{CommunityAccess, Context, FieldError, Permission, Refusal, Result};
+use crate::{
+    CommunityAccess, Context, Error, Explanation, FieldError, Permission, Refusal, Result,
+};
 
 /// A page of a poll's nominations without personal data, oldest first.
 pub fn page(
@@ -43,6 +45,17 @@ pub fn page(
 ) -> Result<Vec<Row>> {
     let poll = polls::load(ctx, access, poll)?;
     Ok(nomination::page(ctx.conn, &poll.row.id, after, limit)?)
+}
+
+/// Returns a nomination or an unchecked form, whose personal data stays encrypted.
+pub fn get(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &PollId,
+    id: &NominationId,
+) -> Result<Row> {
+    let poll = polls::load(ctx, access, poll)?;
+    Ok(load(ctx, &poll, id)?.row)
 }
 
 /// The nominee's name and flat; `None` once erased.
@@ -232,6 +245,22 @@ pub struct ReviewInput<'r> {
     pub saw_document: bool,
 }
 
+/// Refuses while the roll is on display, and says from which day the chair can start the reviews.
+fn check_reviews_have_begun(ctx: &Context<'_>, poll: &polls::Poll) -> Result<()> {
+    if poll.phase() != Phase::RollPublished {
+        return Ok(());
+    }
+
+    let end = poll.period_end(LegalPeriod::Roll).ok_or(Refusal::ReviewsNotBegun)?;
+    let day = polls::local_day(poll, end.max(ctx.now))?;
+    let messages = [
+        format!("负责人从{}起可以开始审查报名", day.strftime("%Y年%-m月%-d日")),
+        format!("The chair can start the reviews from {}", day.strftime("%-d %B %Y")),
+    ];
+    let explanation = Explanation { messages, latest: None, fields: Vec::new() };
+    Err(Error::Explained(Refusal::ReviewsNotBegun, Box::new(explanation)))
+}
+
 /// Adds a review.
 ///
 /// If the nominee's identity is not yet verified, each reviewer must check it in person before
@@ -247,6 +276,7 @@ pub fn review(
 ) -> Result<StoredNomination> {
     let ReviewInput { accepts, reasons, note, saw_document } = input;
     let (mut stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
+    check_reviews_have_begun(ctx, &poll)?;
 
     let needs_document =
         stored.is_unchecked_form() || (accepts && !stored.content()?.identified.is_sufficient());

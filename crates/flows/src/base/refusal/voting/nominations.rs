@@ -62,6 +62,15 @@ refusal_table! {
             "Nominations are closed. See the call for candidates for the dates"
         ]
     ),
+    /// The roll is on display. Nominations are accepted, but not reviewed yet.
+    ReviewsNotBegun => (
+        409,
+        "reviews_not_begun",
+        [
+            "还没有开始审查报名；名册公示期满后，由负责人开始审查",
+            "Reviews have not begun. The chair starts them when the roll's display period has ended"
+        ]
+    ),
     /// The candidate was already removed from the ballot.
     StruckAlready => (
         409,
