@@ -229,7 +229,7 @@ it('the result is listed after the close of voting on the same day, and a delaye
 
 it('a plan is in date order when nominations close before the review begins', () => {
   const plan: Schema<'PlanStage'>[] = [
-    { state: 'nominating', from: '2027-01-12', until: '2027-01-11', provisional: false },
+    { state: 'nominating', from: '2027-01-05', reviews_from: '2027-01-12', until: '2027-01-11', provisional: false },
   ];
   expect(listPlanned(plan).map(({ name }) => name.zh)).toEqual(['报名截止', '开始审查报名']);
 });

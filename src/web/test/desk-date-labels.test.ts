@@ -17,7 +17,7 @@ async function render(
 }
 
 it('labels the day after nominations close as the start of reviews', async () => {
-  const plan = [{ state: 'nominating', from: '2027-01-09', until: '2027-01-08' }];
+  const plan = [{ state: 'nominating', from: '2027-01-02', reviews_from: '2027-01-09', until: '2027-01-08' }];
   const progress = {
     poll: { periods: [] },
     timeline: { state: 'roll_published', stops: [{ state: 'nominating' }], plan },

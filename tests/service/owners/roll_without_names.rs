@@ -286,6 +286,8 @@ fn totals_that_are_corrected_after_publication_stop_the_announcement(server: &Se
     let chair = server.sign_in(&community.chair.login, PASSWORD);
     let dates = json!({ "opens": later(13 * DAY, 21), "closes": later(13 * DAY, 31) });
     step(&chair, &poll, "announce", &dates).problem(409, "roll_incomplete");
+    let road = chair.get(&format!("{poll}/road")).ok(200);
+    assert_eq!(road["next"]["blockers"][0]["code"], "roll_incomplete");
 }
 
 fn recorded_votes_and_petitions_do_not_use_an_incomplete_roll(server: &Server) {

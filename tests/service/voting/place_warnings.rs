@@ -187,8 +187,9 @@ fn a_moved_draft_with_too_many_seats_cannot_publish_its_roll(server: &Server) {
 
     let community = stage.community.rsplit('/').next().unwrap();
     let roll = stage.chair.import_roll(community, ROLL.as_bytes());
+    assert_eq!(stage.next_step()["blockers"][0]["code"], "package_unsound");
     let refused = stage.step("publish-roll", &json!({ "roll_version": roll["id"] }));
-    assert!(refused.problem(422, "field_invalid").to_string().contains("请先修改表决事项"));
+    assert!(refused.problem(409, "package_unsound").to_string().contains("请先修改表决事项"));
 }
 
 fn an_existing_community_gets_one_task_if_its_law_has_changed(server: &Server) {

@@ -334,7 +334,11 @@ fn the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_
     assert_eq!(list_warnings(&timeline), [""; 0]);
     assert_eq!(
         find_stage(&timeline, "candidates_published")["from"],
-        find_stage(&timeline, "nominating")["from"]
+        find_stage(&timeline, "nominating")["reviews_from"]
+    );
+    assert_eq!(
+        find_stage(&timeline, "nominating")["from"],
+        find_stage(&timeline, "roll_published")["from"]
     );
 
     freeze(&stage.chair, &stage.poll, "call_for_candidates");

@@ -261,7 +261,7 @@ impl From<CommunityBacklogs> for CommunityWork {
             community: community.id.into(),
             name: community.name,
             group_until: group_deadline.map(|day| day.to_string()),
-            plan: plan.into_iter().map(PlanStage::from).collect(),
+            plan: PlanStage::list(&plan),
             rehearsal_of: community.rehearsal_of.map(String::from),
             rehearsal_until: community.wipe_at.map(to_rfc3339),
             roles,

@@ -330,16 +330,23 @@ fn build_publish_roll_step(
     };
 
     let roll = rolls::open_part(ctx, access.community(), &version.id, &poll.scope)?;
-    let next = match polls::check_publishable(ctx, access, poll, &roll) {
-        Ok(()) => {
+    let checked = polls::check_publishable(ctx, access, poll, &roll)
+        .and_then(|()| polls::check_items(ctx, access, poll));
+    let next = match find_refusal(checked)? {
+        Some(refusal) => build_blocked_step(ACTION, refusal),
+        None => {
             build_chair_step(ctx, poll, Action::PublishRoll { roll: roll.digest, waiting_rows: 0 })
         }
-        Err(Error::Refused(refusal) | Error::Explained(refusal, _)) => {
-            build_blocked_step(ACTION, refusal)
-        }
-        Err(error) => return Err(error),
     };
     Ok(UpcomingStep { roll_version: Some(version.id), ..next })
+}
+
+fn find_refusal(checked: Result<()>) -> Result<Option<Refusal>> {
+    match checked {
+        Ok(()) => Ok(None),
+        Err(Error::Refused(refusal) | Error::Explained(refusal, _)) => Ok(Some(refusal)),
+        Err(error) => Err(error),
+    }
 }
 
 fn build_publish_candidates_step(ctx: &mut Context<'_>, poll: &Poll) -> Result<UpcomingStep> {
@@ -354,13 +361,15 @@ fn build_announce_step(
     poll: &Poll,
 ) -> Result<UpcomingStep> {
     let meeting = polls::Meeting { opens: ctx.now, closes: ctx.now };
-    match polls::prepare_announcement(ctx, access, poll, meeting) {
-        Ok((action, _)) => Ok(build_chair_step(ctx, poll, action)),
+    let mut next = match polls::prepare_announcement(ctx, access, poll, meeting) {
+        Ok((action, _)) => build_chair_step(ctx, poll, action),
         // Objections and waiting periods might block this step too, but checking them needs the
         // announcement package.
-        Err(Error::Refused(refusal)) => Ok(build_blocked_step(StepAction::Announce, refusal)),
-        Err(error) => Err(error),
-    }
+        Err(Error::Refused(refusal)) => build_blocked_step(StepAction::Announce, refusal),
+        Err(error) => return Err(error),
+    };
+    next.missing.extend(find_refusal(polls::check_corrected_roll(ctx, poll))?);
+    Ok(next)
 }
 
 /// Lists the steps still needed before the opening can be prepared, in the order in which the staff

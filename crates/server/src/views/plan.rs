@@ -17,16 +17,20 @@ use crate::views::polls::BilingualText;
 pub struct PlanStage {
     state: Phase,
     /// The day on which the poll reached this state. For a future state, the day on which the poll
-    /// can reach it.
+    /// can reach it. For `nominating`, the first day for nominations, which are already accepted
+    /// while the roll is on display.
     #[schema(format = Date)]
     from: String,
+    /// For `nominating`, the day of `open-nomination`, on which the reviews begin.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
+    reviews_from: Option<String>,
     /// The last day for posting this phase's notice at all places.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     post_by: Option<String>,
     /// The last day of the publication, nomination or voting period. For `filed`, this is the
-    /// filing deadline. Missing if the day has passed. For `nominating`, it can be before `from`,
-    /// because nominations are also accepted while the roll is on display.
+    /// filing deadline. Missing if the day has passed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     until: Option<String>,
@@ -34,11 +38,22 @@ pub struct PlanStage {
     provisional: bool,
 }
 
-impl From<Stage> for PlanStage {
-    fn from(Stage { phase, from, post_by, until, is_provisional }: Stage) -> Self {
-        let post_by = post_by.map(|day| day.to_string());
-        let until = until.map(|day| day.to_string());
-        Self { state: phase, from: from.to_string(), post_by, until, provisional: is_provisional }
+impl PlanStage {
+    /// Converts a plan, which begins with the publication of the roll.
+    pub fn list(stages: &[Stage]) -> Vec<Self> {
+        let roll_day = stages.first().map(|roll| roll.from);
+        let to_view = |&Stage { phase, from, post_by, until, is_provisional }: &Stage| {
+            let nominations_from = roll_day.filter(|_| phase == Phase::Nominating);
+            Self {
+                state: phase,
+                from: nominations_from.unwrap_or(from).to_string(),
+                reviews_from: nominations_from.map(|_| from.to_string()),
+                post_by: post_by.map(|day| day.to_string()),
+                until: until.map(|day| day.to_string()),
+                provisional: is_provisional,
+            }
+        };
+        stages.iter().map(to_view).collect()
     }
 }
 

@@ -206,8 +206,7 @@ fn preview_step(
         }
 
         let warnings = findings.into_iter().map(StepWarning::from).collect();
-        let plan =
-            polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();
+        let plan = PlanStage::list(&polls::plan_calendar(ctx, &poll)?.stages);
         let disclosure = match kind {
             Kind::Result => {
                 let edition = counting::public_edition(ctx, &poll)?;

@@ -84,7 +84,9 @@ pub(crate) use result::{
 };
 pub use result::{make_final, objection_deadline, publish_result, record_filing};
 pub use result_sentences::ResultSentences;
-pub(crate) use roll::{check_may_start, check_publishable, load_original_roll};
+pub(crate) use roll::{
+    check_corrected_roll, check_items, check_may_start, check_publishable, load_original_roll,
+};
 pub use roll::{find_official_totals, load_public_roll, publish_roll};
 pub use rules::choose_variants;
 pub use scope::check_in_scope;

@@ -21,6 +21,7 @@ use crate::base::column;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::official_totals::OfficialTotals;
 use crate::owners::rolls::replay::{ImportEffect, Replay};
+use crate::owners::rolls::version::Version;
 use crate::owners::rolls::{self, StoredRoll, namesakes, official_totals, overlaps};
 use crate::voting::memos;
 use crate::voting::polls::corrections::{Corrections, SkippedImports};
@@ -79,7 +80,11 @@ fn attach(ctx: &mut Context<'_>, poll: &mut LockedPoll, stored: &StoredRoll) -> 
 }
 
 /// Checks the items again, because the draft may have moved to a place with fewer seats.
-fn check_items(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<()> {
+pub(crate) fn check_items(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<()> {
     let package = poll.draft_package(&communities::get(ctx, access)?);
     let Err(AgendaFault::At { problem, .. }) = package.check_draft(&poll.rules) else {
         return Ok(());
@@ -87,7 +92,8 @@ fn check_items(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> 
 
     let [zh, en] = problem.words();
     let messages = [format!("请先修改表决事项：{zh}"), format!("Correct the agenda first: {en}")];
-    Err(Error::field("/roll_version", problem.code(), messages))
+    let explanation = Explanation { messages, latest: None, fields: Vec::new() };
+    Err(Error::Explained(Refusal::AgendaBreaksRules, Box::new(explanation)))
 }
 
 /// Adds the holidays that were announced after the draft was created. After this step, the rules
@@ -146,8 +152,24 @@ pub(crate) fn check_publishable(
 pub(super) fn check_again(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let Some(id) = &poll.row.roll_version_id else { return Ok(()) };
     let version = roll::by_id(ctx.conn, &poll.row.community_id, id)?.ok_or(Error::NotFound)?;
-    official_totals::check_complete(ctx, &version)?;
-    check_namesakes(ctx, poll, id)
+    check_version_again(ctx, poll, &version)
+}
+
+/// Predicts [`check_again`] for the announcement. After a newer import, the version that it checks
+/// does not exist yet, so nothing is refused.
+pub(crate) fn check_corrected_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    let corrected = super::current_version_id(ctx, poll)?;
+    match rolls::latest(ctx, &poll.row.community_id)? {
+        Some(latest) if Some(&latest.id) == corrected.as_ref() => {
+            check_version_again(ctx, poll, &latest)
+        }
+        _ => Ok(()),
+    }
+}
+
+fn check_version_again(ctx: &mut Context<'_>, poll: &Poll, version: &Version) -> Result<()> {
+    official_totals::check_complete(ctx, version)?;
+    check_namesakes(ctx, poll, &version.id)
 }
 
 /// Refuses a roll version that may count one of the poll's voters twice.

@@ -49,7 +49,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Bilingual |
   const filingDay = isCounted(progress.timeline.state)
     ? findFilingDay(id, tasksOf(context.community.value)?.tasks ?? [])
     : stage?.until;
-  const plannedDay = state === 'closed' ? stage?.until : stage?.from;
+  const plannedDay = state === 'closed' ? stage?.until : (stage?.reviews_from ?? stage?.from);
   const date = state === 'filed' ? filingDay : plannedDay;
   if (date === undefined) return undefined;
 

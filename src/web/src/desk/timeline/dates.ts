@@ -100,7 +100,8 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], timeline?: Sch
   const isReached = (state: string): boolean =>
     timeline?.stops.some((stop) => stop.state === state && stop.reached_at !== undefined) ?? false;
 
-  for (const { state, from, until, provisional } of plan) {
+  for (const { state, from: firstDay, reviews_from, until, provisional } of plan) {
+    const from = reviews_from ?? firstDay;
     const add = (date: string | undefined, name: Bilingual | undefined, isFixed = false): void => {
       if (date && name)
         milestones.push({

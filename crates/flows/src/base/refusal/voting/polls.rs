@@ -102,6 +102,15 @@ refusal_table! {
             "Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again"
         ]
     ),
+    /// The draft has moved to a place whose rules do not allow its items.
+    AgendaBreaksRules => (
+        409,
+        "package_unsound",
+        [
+            "表决事项不符合现在的规则，例如席位太多；请先修改表决事项",
+            "The agenda does not meet the current rules, for example because it has too many seats. Correct it first"
+        ]
+    ),
     /// The community is too large for a committee with so few seats.
     NotSmall => (
         409,
