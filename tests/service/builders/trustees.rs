@@ -31,7 +31,7 @@ impl Program {
 
     /// Fetches the other trustees' messages and sends the next ones. Returns the joint key once it
     /// is complete.
-    fn exchange_messages(&mut self, server: &Server) -> Option<Vec<u8>> {
+    pub(crate) fn exchange_messages(&mut self, server: &Server) -> Option<Vec<u8>> {
         let seen =
             server.post("/api/v1/public/trustee/table", &json!({ "secret": self.secret })).ok(200);
         let mut table = Table::default();

@@ -41,6 +41,7 @@ mod preparation;
 mod printed_notices;
 mod publication;
 mod registrations;
+mod road;
 mod rulings;
 mod scope;
 mod secrecy;

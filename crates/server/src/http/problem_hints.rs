@@ -6,21 +6,32 @@ use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::language::Text;
 use yepiao_flows::Refusal;
 
+use crate::http::document::is_election_operation;
 use crate::http::problem::Code;
 use crate::http::router::{find_operation_id, find_policy};
+
+const GRANT_ROLE: Text = [
+    "用 `POST …/{community}/invitations` 邀请，再用 `POST …/invitations/accept`（新账号）或 `POST …/invitations/join`（已有账号）接受，即可获得角色。",
+    " Grant a role with `POST …/{community}/invitations`, and take it with \
+     `POST …/invitations/accept` for a new account or `POST …/invitations/join` for yours.",
+];
 
 /// Returns the hint for a failed request. For a permission error, it lists the roles needed.
 pub(super) fn build_hint(request: &HttpRequest, code: Code) -> Option<Text<String>> {
     match code {
         Code::Refused(Refusal::Forbidden | Refusal::Course(CourseRefusal::WrongRole)) => {
-            find_policy(request)?.build_hint()
+            let [chinese, english] = find_policy(request)?.build_hint()?;
+            let [how_zh, how_en] =
+                if request.match_info().get("community").is_some() { GRANT_ROLE } else { ["", ""] };
+            Some([chinese + how_zh, english + how_en])
         }
         Code::Unfit | Code::Refused(Refusal::Field { .. }) => {
             let operation = find_operation_id(request)?;
+            let page = if is_election_operation(operation) { "/api/docs" } else { "/api/docs?all" };
 
             Some([
-                format!("各字段的说明见 /api/docs 中的 `{operation}`。"),
-                format!("The fields are described under `{operation}` in /api/docs."),
+                format!("各字段的说明见 {page} 中的 `{operation}`。"),
+                format!("The fields are described under `{operation}` in {page}."),
             ])
         }
         _ => find_hint(code.describe().code).map(|hint| hint.map(str::to_owned)),
@@ -39,6 +50,13 @@ pub fn find_hint(code: &str) -> Option<Text> {
 #[rustfmt::skip]
 const HINTS: &[(&[&str], Text)] = &[
     // Staff.
+    (&["not_signed_in"], [
+        "把 `POST …/sessions` 返回的 `access_token` 用作 Bearer 令牌。新装的服务：运行 yepiao admin invite --role operator，把链接中的 `secret` 提交到 `POST …/invitations/accept`，登录后依次调用 `POST …/v1/communities` 和 `POST …/{community}/polls`，其余接口见 `GET …/polls/{poll}/road`。",
+        "Send the `access_token` from `POST …/sessions` as a bearer token. On a new service, run \
+         yepiao admin invite --role operator, send the link's `secret` to \
+         `POST …/invitations/accept` and sign in. Then call `POST …/v1/communities` and \
+         `POST …/{community}/polls`, and follow `GET …/polls/{poll}/road`.",
+    ]),
     (&["invitation_of_other_kind"], [
         "新建账号用 `POST …/invitations/accept`，给已有账号添加角色用 `POST …/invitations/join`，重设密码用 `POST …/invitations/reset`。",
         "Use `POST …/invitations/accept` to create an account, `POST …/invitations/join` to add a \
@@ -90,14 +108,15 @@ const HINTS: &[(&[&str], Text)] = &[
 
     // The roll.
     (&["no_roll"], [
-        "用 `POST …/roll/import-rows` 或 `POST …/roll/imports` 导入，再调用 `POST …/imports/{import}/take`。",
-        "Start an import with `POST …/roll/import-rows` or `POST …/roll/imports`, and finish it \
-         with `POST …/imports/{import}/take`.",
+        "把业主提交到 `POST …/roll/import-rows`，并把 `take` 设为 true。也可以把文件上传到 `POST …/roll/imports`，再调用 `POST …/imports/{import}/take`。",
+        "Send the owners to `POST …/roll/import-rows` with `take` set to true. Alternatively, \
+         upload a file to `POST …/roll/imports` and call `POST …/imports/{import}/take`.",
     ]),
     (&["rows_wait", "decides_nothing"], [
-        "用 `GET …/imports/{import}/causes` 列出问题，再用 `POST …/imports/{import}/causes/decisions` 逐项处理。",
-        "List the problems with `GET …/imports/{import}/causes`, and resolve each with \
-         `POST …/imports/{import}/causes/decisions`.",
+        "用 `GET …/imports/{import}/causes` 列出问题，再用 `POST …/imports/{import}/causes/decisions` 逐项处理，最后调用 `POST …/imports/{import}/take`。If-Match 填 `GET …/imports/{import}` 的 ETag。",
+        "List the problems with `GET …/imports/{import}/causes`, resolve each with \
+         `POST …/imports/{import}/causes/decisions`, and call `POST …/imports/{import}/take`. \
+         Both need the ETag of `GET …/imports/{import}`.",
     ]),
     (&["too_many_imports"], [
         "用 `GET …/roll/imports` 列出导入，再用 `DELETE …/imports/{import}` 放弃不需要的。",
@@ -108,8 +127,8 @@ const HINTS: &[(&[&str], Text)] = &[
         "To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.",
     ]),
     (&["units_vanish"], [
-        "查看 `GET …/imports/{import}/changes`。用 `keep_others` 保留这些房屋，或用 `most_removed` 允许删除。",
-        "See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or \
+        "再次提交时，用 `keep_others` 保留 `errors` 里的房屋，或用 `most_removed` 允许删除。",
+        "Repeat the request with `keep_others` to keep the units in `errors`, or with \
          `most_removed` to remove them.",
     ]),
     (&["flat_outdated"], [
@@ -150,6 +169,11 @@ const HINTS: &[(&[&str], Text)] = &[
         "List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to \
          `POST …/overlaps/{pair}`.",
     ]),
+    (&["photos_not_offered"], [
+        "服务没有公网 https 地址时，要先调用 `POST …/publish-roll` 才能用照片登记。投票快结束时不再接受照片，请改用 `POST …/attestations` 当面核对。",
+        "Without a public https address, photos are accepted only after `POST …/publish-roll`. \
+         They close shortly before voting ends, but `POST …/attestations` still works in person.",
+    ]),
     (&["title_document_missing"], [
         "填写 `certificate`，或由申请人用 `POST …/public/claims/{number}/files` 上传证明。",
         "Set `certificate`, or have the claimant upload the document with \
@@ -178,7 +202,7 @@ const HINTS: &[(&[&str], Text)] = &[
         "Wait, because voting opens and closes automatically at the announced times. To choose \
          other times, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.",
     ]),
-    (&["notice_too_early", "not_open_yet"], [
+    (&["notice_too_early", "not_open_yet", "same_as_published", "voting_ended"], [
         "工作人员可以用 `GET …/polls/{poll}/road` 查看下一步及其条件。",
         "Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.",
     ]),
@@ -201,10 +225,10 @@ const HINTS: &[(&[&str], Text)] = &[
          in `override_reasons.vote_window`. After a late start, send the reason to `POST …/open`.",
     ]),
     (&["notice_not_posted"], [
-        "依次调用 `POST …/notices`、`POST …/notices/{notice}/freeze`，再为每个地点调用 `POST …/notices/{notice}/postings`。也可以在 `override_reasons` 中填写公开的理由。",
-        "Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, \
-         `POST …/notices/{notice}/postings`. Alternatively, give a public reason in \
-         `override_reasons`.",
+        "依次调用 `POST …/notices`、`PUT …/notices/{notice}`、`POST …/notices/{notice}/freeze`，再为每个地点调用 `POST …/notices/{notice}/postings`。也可以在下一步（例如 `POST …/open`）的 `override_reasons` 中填写公开的理由。",
+        "Call `POST …/notices`, `PUT …/notices/{notice}`, `POST …/notices/{notice}/freeze` and, for \
+         each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in the \
+         `override_reasons` of the next step, such as `POST …/open`.",
     ]),
     (&["notice_not_frozen"], [
         "先调用 `POST …/notices/{notice}/freeze`。",
@@ -253,9 +277,18 @@ const HINTS: &[(&[&str], Text)] = &[
 
     // Nominations.
     (&["nomination_closed"], [
-        "用 `GET …/polls/{poll}/road` 查看当前阶段。审核从 `POST …/open-nomination` 之后开始。",
-        "Check the stage in `GET …/polls/{poll}/road`. Reviews begin after \
-         `POST …/open-nomination`.",
+        "用 `GET …/polls/{poll}/road` 查看当前阶段。",
+        "Check the stage in `GET …/polls/{poll}/road`.",
+    ]),
+    (&["reviews_not_begun"], [
+        "先由组长调用 `POST …/open-nomination`。如果不等期满，在 `override_reasons.roll` 中填写公开的理由。",
+        "The chair calls `POST …/open-nomination` first. To do so early, give a public reason in \
+         `override_reasons.roll`.",
+    ]),
+    (&["reviewed_twice", "not_in_group", "reviewer_partial"], [
+        "由另一位成员调用 `POST …/nominations/{nomination}/reviews`。可以用 `POST …/team` 或 `POST …/{community}/invitations` 邀请成员。",
+        "Another member calls `POST …/nominations/{nomination}/reviews`. Invite one with \
+         `POST …/team` or `POST …/{community}/invitations`.",
     ]),
     (&["not_identified"], [
         "两位审核人当面核对证件后，各自在 `POST …/nominations/{nomination}/reviews` 中把 `saw_document` 设为 true。",
@@ -324,8 +357,13 @@ const HINTS: &[(&[&str], Text)] = &[
          or `POST …/trustees/{place}/link`.",
     ]),
     (&["voters_not_frozen"], [
-        "先调用 `POST …/polls/{poll}/voters`。",
-        "Call `POST …/polls/{poll}/voters` first.",
+        "先调用 `POST …/polls/{poll}/opening`，它会一并锁定名册。要提前锁定或另请资格码制作方，用 `POST …/polls/{poll}/voters`。",
+        "Call `POST …/polls/{poll}/opening`, which also freezes the voters. To freeze them earlier, \
+         or to use a credential authority, call `POST …/polls/{poll}/voters`.",
+    ]),
+    (&["voters_frozen"], [
+        "接下来调用 `POST …/polls/{poll}/opening`。",
+        "Continue with `POST …/polls/{poll}/opening`.",
     ]),
     (&["points_missing"], [
         "把资格码制作方的文件上传到 `POST …/voters/points`。",
@@ -357,6 +395,12 @@ const HINTS: &[(&[&str], Text)] = &[
     (&["cast_session_ended", "nobody_waits"], [
         "由投票人用 `POST …/public/polls/{poll}/cast-sessions` 开始新的会话。",
         "The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`.",
+    ]),
+    (&["same_hand"], [
+        "请换一位同事核对。调用 `POST …/polls/{poll}/voters` 或 `POST …/polls/{poll}/opening` 锁定名册的人也算经手了通知单。可以用 `POST …/team` 或 `PUT …/polls/{poll}/staff/{account}/roles/{role}` 指定计票人。",
+        "Let a colleague do the check. Whoever froze the voters, with `POST …/polls/{poll}/voters` \
+         or `POST …/polls/{poll}/opening`, issued the slips. Appoint tellers with `POST …/team` or \
+         `PUT …/polls/{poll}/staff/{account}/roles/{role}`.",
     ]),
     (&["level_not_allowed"], [
         "可用的方式见 `POST …/public/polls/{poll}/cast-sessions` 返回的 `levels`。",
@@ -458,8 +502,14 @@ const HINTS: &[(&[&str], Text)] = &[
 
     // The result.
     (&["record_not_ready", "not_counted"], [
-        "`GET …/public/polls/{poll}/count` 的 `stage` 表示计票进行到哪一步。",
-        "The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.",
+        "`GET …/public/polls/{poll}/count` 的 `stage` 表示计票进行到哪一步，`GET …/polls/{poll}/road` 的 `calls` 列出还要调用的接口。",
+        "The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for, and \
+         `calls` in `GET …/polls/{poll}/road` lists the calls that it needs.",
+    ]),
+    (&["shares_complete"], [
+        "等 `GET …/public/polls/{poll}/count` 的 `stage` 变为 `counted`，再调用 `POST …/publish-result`。",
+        "Wait until the `stage` in `GET …/public/polls/{poll}/count` is `counted`, then call \
+         `POST …/publish-result`.",
     ]),
     (&["too_few_signed"], [
         "钥匙保管人先调用 `POST …/public/trustee/signature`。",

@@ -1,5 +1,6 @@
 //! Staff routes for polls (表决): editing the questions and changing the state.
 
+mod calls;
 mod contact;
 mod next_vote;
 mod objections;
@@ -42,7 +43,7 @@ use yepiao_store::ids::NamedListId;
 /// A poll's texts and questions.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = AboutPoll)]
+#[schema(as = PollInput)]
 struct PollBody {
     /// The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
     /// its convener. A new poll gets `owners_committee` during a committee's term,

@@ -23,6 +23,8 @@ use yepiao_server::{
 use yepiao_store::Timestamp;
 use yepiao_store::voting::poll_step::StepAction;
 
+use crate::voting::polls::calls::{NextCall, list_calls};
+
 /// The query parameter for planning an early announcement.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
@@ -46,6 +48,8 @@ struct PollTimeline {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     next: Option<NextStep>,
+    /// The calls that this state needs, in order. Any others are named in the blockers' hints.
+    calls: Vec<NextCall>,
     /// The current turnout and the turnout required for a valid vote. Present only during voting.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -252,7 +256,7 @@ pub(super) fn routes(router: &mut Router) {
     });
 }
 
-/// Get the poll's timeline: its state, the next step, and what blocks it.
+/// Get the poll's timeline: its state, the calls to make next, and what blocks them.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/road",
@@ -277,6 +281,8 @@ fn show_next_steps(
         let poll = polls::load(ctx, access, &path.poll)?;
         let Timeline { milestones, next, progress: phase_progress, plan } =
             timeline::load_timeline(ctx, access, &poll, intended)?;
+
+        let calls = list_calls(ctx, &poll, next.as_ref(), phase_progress.as_ref())?;
 
         let to_view = |milestone: Milestone| TimelineMilestone {
             state: milestone.phase,
@@ -323,7 +329,7 @@ fn show_next_steps(
 
         let next = next.map(|next| NextStep::new(&poll, next));
         let CalendarPlan { stages, voting: proposed } = plan;
-        let plan = stages.into_iter().map(PlanStage::from).collect();
+        let plan = PlanStage::list(&stages);
         let proposed_voting = proposed.map(|period| ProposedVoting {
             opens: to_rfc3339(Timestamp::from_millis(period.opens)),
             closes: to_rfc3339(Timestamp::from_millis(period.closes)),
@@ -360,6 +366,7 @@ fn show_next_steps(
                 state,
                 stops,
                 next,
+                calls,
                 voting,
                 counting,
                 plan,
