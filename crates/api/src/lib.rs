@@ -21,8 +21,9 @@ use actix_web::dev::{ResourceDef, ServiceRequest};
 use actix_web::http::{Method, header};
 use actix_web::web::{self, PayloadConfig};
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
-use utoipa::openapi::{OpenApi, PathItem};
+use utoipa::openapi::OpenApi;
 use yepiao_server::http::body::DEFAULT_MAX_BYTES;
+use yepiao_server::http::known_routes::KnownRoutes;
 use yepiao_server::http::problem::{Code, Problem};
 use yepiao_server::http::query::{QueryParameters, query_problem};
 use yepiao_server::http::{document, problem_types};
@@ -106,13 +107,13 @@ fn full_document() -> Result<OpenApi, String> {
     document::finish_document(describe_routes())
 }
 
-fn election_document() -> Result<OpenApi, String> {
+fn election_document() -> Result<serde_json::Value, String> {
     document::keep_one_election(full_document()?)
 }
 
 /// Returns the operations of an election as YAML, which is the content of `openapi.yaml`.
 pub fn election_openapi() -> Result<String, String> {
-    document::to_yaml(&election_document()?)
+    Ok(document::to_readable_yaml(&election_document()?))
 }
 
 /// Returns all operations as YAML, which is the content of `all-operations.yaml`.
@@ -131,46 +132,6 @@ static DOCUMENTS: [GeneratedFile; 4] = [
 
 static QUERY_PARAMETERS: LazyLock<QueryParameters> =
     LazyLock::new(|| QueryParameters::new(describe_routes()));
-
-/// All paths with their allowed methods. Used to decide between the status codes 405 and 404.
-struct KnownPaths(Vec<(ResourceDef, String)>);
-
-impl KnownPaths {
-    fn new(document: &OpenApi) -> Self {
-        let allowed_methods = |item: &PathItem| {
-            let support_by_method = [
-                (Method::GET, item.get.is_some()),
-                (Method::HEAD, item.get.is_some()),
-                (Method::PUT, item.put.is_some()),
-                (Method::POST, item.post.is_some()),
-                (Method::DELETE, item.delete.is_some()),
-                (Method::PATCH, item.patch.is_some()),
-            ];
-            support_by_method
-                .iter()
-                .filter(|(_, exists)| *exists)
-                .map(|(method, _)| method.as_str())
-                .collect::<Vec<_>>()
-                .join(", ")
-        };
-
-        Self(
-            document
-                .paths
-                .paths
-                .iter()
-                .map(|(path, item)| (ResourceDef::new(path.as_str()), allowed_methods(item)))
-                .collect(),
-        )
-    }
-
-    fn methods(&self, path: &str) -> Option<&str> {
-        self.0
-            .iter()
-            .find(|(pattern, _)| pattern.is_match(path))
-            .map(|(_, methods)| methods.as_str())
-    }
-}
 
 /// Whether a path has its own `HEAD` route. Pages and large files have one, so that `HEAD` does not
 /// read their content.
@@ -195,15 +156,12 @@ fn rewrite_head_to_get(mut request: ServiceRequest) -> ServiceRequest {
 
 /// Answers requests that match no route.
 async fn fallback(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
-    static KNOWN_PATHS: LazyLock<KnownPaths> =
-        LazyLock::new(|| KnownPaths::new(&describe_routes()));
+    static KNOWN: LazyLock<KnownRoutes> = LazyLock::new(|| KnownRoutes::new(&describe_routes()));
 
-    match KNOWN_PATHS.methods(request.path()) {
-        Some(methods) => Problem::new(&request, Code::MethodNotAllowed)
-            .with_allow_header(methods.to_owned())
-            .error_response(),
+    match KNOWN.refuse_method(&request) {
+        Some(problem) => problem.error_response(),
         None => pages::not_found_page(&request, &service)
-            .unwrap_or_else(|| Problem::new(&request, Code::NotFound).error_response()),
+            .unwrap_or_else(|| KNOWN.refuse_path(&request).error_response()),
     }
 }
 

@@ -7,6 +7,7 @@ use yepiao::api::Rates;
 
 use crate::builders::claims;
 use crate::prelude::*;
+use crate::support::values::text;
 use crate::support::wait::HANG_LIMIT;
 
 fn liveness_readiness_and_metrics_endpoints_respond(server: &Server) {
@@ -378,4 +379,72 @@ fn too_many_requests_are_refused_with_retry_after() {
     operator.get("/api/v1/me").ok(200);
     operator.get("/api/v1/me").ok(200);
     operator.get("/api/v1/me").problem(429, "too_many_requests");
+}
+
+#[test]
+fn a_wrong_path_or_method_names_the_nearest_route_without_repeating_the_request() {
+    const SECRET: &str = "Zq7xK2mW9fT4bN8vR3sL6d";
+    let server = Server::on_sqlite();
+    let ask = |request: &str, language: &str| {
+        let (method, path) = request.split_once(' ').unwrap();
+        let request = server.request(method, &path.replace("ID", SECRET));
+        let answer = request.header("Accept-Language", language).send();
+        assert!(!answer.text.contains(SECRET), "{}", answer.text);
+
+        let problem: Value = serde_json::from_str(&answer.text).unwrap();
+        (answer.status, text(&problem["hint"]).to_owned())
+    };
+
+    let long = format!("GET /api/v1/communities/{}", "ID/".repeat(100));
+    for (request, status, nearest) in [
+        ("GET /api/v1/comunities", 404, "GET /api/v1/communities"),
+        ("GET /communities/", 404, "GET /api/v1/communities"),
+        ("POST /api/v1/session", 404, "POST /api/v1/sessions"),
+        ("GET /api/v1/communities/ID/poll", 404, "GET /api/v1/communities/{community}/polls"),
+        ("GET /api/v1/communities//polls", 404, "GET /api/v1/communities/{community}/polls"),
+        ("GET /api/v1/polls/ID/result", 404, "GET /api/v1/public/polls/{poll}/result"),
+        ("GET /api/v1/public/polls/ID/results", 404, "GET /api/v1/public/polls/{poll}/result"),
+        (
+            "GET /api/v1/public/polls/ID/road",
+            404,
+            "GET /api/v1/communities/{community}/polls/{poll}/road",
+        ),
+        (
+            "POST /api/v1/communities/ID/polls/ID/cast-sessions",
+            404,
+            "POST /api/v1/public/polls/{poll}/cast-sessions",
+        ),
+        (
+            "POST /api/v1/communities/ID/claims/ID/approve",
+            404,
+            "POST /api/v1/communities/{community}/claims/{claim}/confirm",
+        ),
+        (
+            "GET /api/v1/communities/ID/claims/ID/look",
+            405,
+            "POST /api/v1/communities/{community}/claims/{claim}/look",
+        ),
+        (
+            "POST /api/v1/communities/ID/claims",
+            405,
+            "POST /api/v1/public/communities/{community}/claims",
+        ),
+        (
+            "POST /api/v1/communities/ID/polls/ID/open-voting",
+            404,
+            "POST /api/v1/communities/{community}/polls/{poll}/open",
+        ),
+        (&long, 404, "GET /api/v1/communities/{community}"),
+    ] {
+        for language in ["zh", "en"] {
+            let (actual, hint) = ask(request, language);
+            assert_eq!(actual, status, "{request}");
+            assert!(hint.contains(&format!("`{nearest}`")), "{request}: {hint}");
+        }
+    }
+    assert_eq!(ask("GET /ID", "en").1, "There is no such route. See /api/docs.");
+
+    // A route that exists must not say whether its resource does.
+    let missing = server.operator().get(&format!("/api/v1/communities/{SECRET}/claims/{SECRET}"));
+    assert_eq!(missing.problem(404, "not_found")["hint"], Value::Null);
 }

@@ -9,6 +9,7 @@ pub mod document;
 pub mod download;
 pub mod handler_error;
 pub(crate) mod headers;
+pub mod known_routes;
 mod limits;
 pub(super) mod middleware;
 pub mod page;

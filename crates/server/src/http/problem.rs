@@ -359,6 +359,11 @@ impl Problem {
         Self { allow_header: Some(methods.into()), ..self }
     }
 
+    /// Replaces the code's usual hint.
+    pub(super) fn with_hint(self, hint: Text<String>) -> Self {
+        Self { hint: Some(self.language.select(hint).into()), ..self }
+    }
+
     /// The `WWW-Authenticate` header of a 401. RFC 6750, section 3, requires a parameter, and
     /// reserves `error` for requests that sent a token.
     fn challenge(&self) -> &'static str {
