@@ -7,6 +7,7 @@ use crate::builders::{Held, polls};
 use crate::prelude::*;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::races::race_with_lock;
+use crate::support::values::text;
 
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n\
     1,1,101,89.56,张三,990104194702218134,13904317788\n1,1,102,70.10,李四,990104196705178472,\n";
@@ -613,7 +614,31 @@ fn each_invalid_field_is_named_in_the_error(server: &Server) {
         .problem(404, "not_found");
 }
 
+fn a_registration_can_be_read_without_personal_data_or_a_log_entry(server: &Server) {
+    let (community, chair) = create_community(server);
+    submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
+    let claims = format!("/api/v1/communities/{community}/claims");
+    let listed = chair.get(&claims).ok(200)["items"][0].take();
+    let path = format!("{claims}/{}", text(&listed["id"]));
+    let read_log = || chair.get(&format!("/api/v1/communities/{community}/audit")).ok(200);
+    let log = read_log();
+
+    let shown = chair.get(&path);
+
+    assert_eq!(shown.ok(200), listed);
+    assert!(!shown.text.contains("小明") && !shown.text.contains("13904310001"), "{}", shown.text);
+    assert_eq!(read_log(), log);
+
+    let request = chair.request("POST", &format!("{path}/reject"));
+    let rejection = json!({ "reason": "not_proven" });
+    let rejected = request.header("If-Match", &shown.etag()).json(&rejection).send();
+    let again = chair.get(&path);
+    assert_eq!((again.ok(200), again.etag()), (rejected.ok(200), rejected.etag()));
+    assert_ne!(again.etag(), shown.etag());
+}
+
 stories!(
+    a_registration_can_be_read_without_personal_data_or_a_log_entry,
     a_claim_with_attachments_can_be_rejected_with_a_reason,
     confirming_a_claim_creates_a_new_roll_version,
     a_claim_confirmed_after_the_announcement_waits_for_a_second_review,

@@ -16,6 +16,13 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 200,
     },
     RouteCase {
+        method: "GET",
+        path: "/api/v1/communities/{community}/claims/{claim}",
+        who: Roles(&["chair", "member", "supervisor"]),
+        body: none,
+        status: 200,
+    },
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/claims/{claim}/look",
         who: Roles(&["chair", "member", "supervisor"]),

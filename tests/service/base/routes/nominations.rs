@@ -171,6 +171,13 @@ pub(super) const TABLE: &[RouteCase] = &[
         status: 201,
     },
     RouteCase {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}",
+        who: Roles(SEE),
+        body: none,
+        status: 200,
+    },
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look",
         who: Roles(SEE),

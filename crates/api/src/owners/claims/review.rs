@@ -7,6 +7,7 @@ use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::name;
 use yepiao_election::language::Text;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
+use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::claims::{self, DocumentData, RollChange};
 use yepiao_flows::owners::rolls::{Owner, UnitContent};
 use yepiao_flows::voting::enrolments::review::{self, Approval, EnrolmentReview};
@@ -20,8 +21,8 @@ use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::unusual_values::UnusualValue;
 use yepiao_server::views::voters::Claim;
 use yepiao_server::{
-    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, StaffCall,
-    add_routes,
+    Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, QueryParams, Router,
+    StaffCall, add_routes,
 };
 use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim;
@@ -53,7 +54,6 @@ struct ClaimFilePath {
 
 /// A person whom the roll lists as a right holder of the unit.
 #[derive(Serialize, ToSchema)]
-#[schema(as = OnRoll)]
 struct RollHolder {
     name: String,
     /// The last four characters of the ID number.
@@ -68,7 +68,6 @@ struct RollHolder {
 
 /// A claim with its personal data and the unit's entry on the roll.
 #[derive(Serialize, ToSchema)]
-#[schema(as = LookedAt)]
 struct ClaimDetails {
     claim: Claim,
     /// The claimant's personal data. Missing after the data has been erased.
@@ -364,10 +363,16 @@ fn to_roll_holder(owner: &Owner) -> RollHolder {
     }
 }
 
+fn claim_reply(row: claim::Claim) -> Result<Reply, HandlerError> {
+    let version = row.version;
+    Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
+}
+
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "claims", {
         list_claims: Access::community(Permission::SeeClaims).read_only(),
-        show_claim: Access::community(Permission::SeeClaims),
+        show_claim: Access::community(Permission::SeeClaims).read_only(),
+        look_at_claim: Access::community(Permission::SeeClaims),
         download_file: Access::community(Permission::SeeClaims),
         confirm_claim: Access::community(Permission::ReviewClaims),
         reject_claim: Access::community(Permission::ReviewClaims),
@@ -391,6 +396,25 @@ fn list_claims(call: StaffCall, query: QueryParams<ListQuery<claim::Claim>>) -> 
     })
 }
 
+/// Get a registration without personal data.
+///
+/// This is not logged. To review it, call `POST …/look` and decide with that response's `ETag`, so
+/// that the decision fails if the owner changes anything that the reviewer has seen.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/claims/{claim}",
+    operation_id = "get",
+    responses((
+        status = 200,
+        description = "The registration",
+        body = Claim,
+        headers(("ETag" = String))
+    ))
+)]
+fn show_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
+    call.query(move |ctx, access| claim_reply(claims::get(ctx, access, &path.claim)?))
+}
+
 /// Get a claim with its personal data and the unit's entry on the roll.
 ///
 /// The access is recorded in the audit log.
@@ -405,7 +429,7 @@ fn list_claims(call: StaffCall, query: QueryParams<ListQuery<claim::Claim>>) -> 
         headers(("ETag" = String))
     ))
 )]
-fn show_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
+fn look_at_claim(call: StaffCall, path: PathParams<ClaimPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let (details, enrolment) = review::look(ctx, access, &path.claim)?;
         let version = details.claim.version;
@@ -502,10 +526,7 @@ fn confirm_claim(
             change: change.transpose()?,
             answer: request.answer.as_deref(),
         };
-        let row = review::approve(ctx, access, &path.claim, &approval)?;
-
-        let version = row.version;
-        Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
+        claim_reply(review::approve(ctx, access, &path.claim, &approval)?)
     })
 }
 
@@ -536,8 +557,6 @@ fn reject_claim(
             answer: answer.as_deref(),
             undo: undo == Some(true),
         };
-        let row = review::reject(ctx, access, &path.claim, &rejection)?;
-        let version = row.version;
-        Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
+        claim_reply(review::reject(ctx, access, &path.claim, &rejection)?)
     })
 }

@@ -58,8 +58,8 @@ struct Nomination {
     #[schema(value_type = Option<String>, nullable = false)]
     name: Option<Zeroizing<String>>,
     /// Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
-    /// nominee or recommended them. Present only in the list of nominations, and only until the
-    /// data is erased.
+    /// nominee or recommended them. Present only in responses to `GET`, and only until the data is
+    /// erased.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     own_review: Option<nominations::OwnReview>,

@@ -1,4 +1,4 @@
-//! Review of nominations (资格审查). Each access to a nomination is logged.
+//! Review of nominations (资格审查). Each access to personal data is logged.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -117,7 +117,6 @@ impl ReviewView {
 
 /// A stored photo.
 #[derive(Serialize, ToSchema)]
-#[schema(as = PhotoKept)]
 struct StoredPhoto {
     id: String,
     /// SHA-256 of the photo.
@@ -207,7 +206,6 @@ impl Nominee {
 
 /// A nomination with its personal data.
 #[derive(Serialize, ToSchema)]
-#[schema(as = NominationLookedAt)]
 struct NominationDetails {
     nomination: Nomination,
     /// The nominee's personal data. Missing after it has been erased.
@@ -333,7 +331,8 @@ const ORIGIN_LABELS: &[(&str, Text)] = &[
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "nominations", {
         list_nominations: Access::community(Permission::SeeNominations),
-        show_nomination: Access::community(Permission::SeeNominations),
+        show_nomination: Access::community(Permission::SeeNominations).read_only(),
+        look_at_nomination: Access::community(Permission::SeeNominations),
         show_photo: Access::community(Permission::SeeNominations),
         review_nomination: Access::community(Permission::ReviewNominations),
         reopen_review: Access::community(Permission::ReviewNominations),
@@ -396,6 +395,32 @@ async fn list_nominations(
     .await
 }
 
+/// Get a nomination without personal data.
+///
+/// This is not logged. To review it, call `POST …/look` and decide with that response's `ETag`, so
+/// that the review fails if the nominee changes anything that the reviewer has seen.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}",
+    operation_id = "get",
+    responses((
+        status = 200,
+        description = "The nomination",
+        body = Nomination,
+        headers(("ETag" = String))
+    ))
+)]
+fn show_nomination(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
+    call.query(move |ctx, access| {
+        let row = nominations::get(ctx, access, &path.poll, &path.nomination)?;
+        let own_review = nominations::find_own_review(ctx, access, &row)?;
+
+        let version = row.version;
+        let view = Nomination { own_review, ..row.into() };
+        Ok(reply::with_version(reply::json(200, &view)?, version))
+    })
+}
+
 /// Get a nomination with its personal data.
 ///
 /// The access is recorded in the audit log.
@@ -410,7 +435,7 @@ async fn list_nominations(
         headers(("ETag" = String))
     ))
 )]
-fn show_nomination(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
+fn look_at_nomination(call: StaffCall, path: PathParams<NominationPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let details = nominations::get_details(ctx, access, &path.poll, &path.nomination)?;
         let version = details.stored.row.version;

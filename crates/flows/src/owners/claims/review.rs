@@ -34,7 +34,8 @@ pub fn claimant_name(ctx: &Context<'_>, claim: &Claim) -> Result<Option<Zeroizin
     Ok(PersonalData::unseal(ctx, claim)?.map(|person| Zeroizing::new(typed::name(&person.name))))
 }
 
-pub(crate) fn get(ctx: &mut Context<'_>, access: &CommunityAccess, id: &ClaimId) -> Result<Claim> {
+/// Returns a claim, whose personal data stays encrypted.
+pub fn get(ctx: &mut Context<'_>, access: &CommunityAccess, id: &ClaimId) -> Result<Claim> {
     claim::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)
 }
 

@@ -192,7 +192,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
         "finds one row by its key",
         "claims_request_claimant_code claims_create_claimant_pass
          claims_change_way claims_move_registration claims_forget_registration claims_list_registrations
-         claims_create_registered_pass
+         claims_create_registered_pass claims_get nominations_get
          claims_look claims_reject claims_withdraw units_look imports_discard imports_forget_word
          issues_assign_issue issues_link_issue issues_look_at_issue issues_reply_to_issue
          issues_add_to_issue issues_approve_issue_reply issues_list_own_issues public_add_to_objection public_list_own_objections
