@@ -7,6 +7,7 @@ use yepiao::api::Rates;
 use crate::builders::nominations::{codes, form, unit};
 use crate::builders::{Nominee, next_code};
 use crate::prelude::*;
+use crate::support::document::document;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 
 fn with_field(mut value: Value, name: &str, other: Value) -> Value {
@@ -933,7 +934,35 @@ fn a_reviewer_sees_no_verdict_before_giving_their_own(server: &Server) {
     assert_eq!(read_first_review(&election.chair), shown);
 }
 
+fn a_nomination_can_be_read_without_personal_data_or_a_log_entry(server: &Server) {
+    let election = Election::nominating(server);
+    let nominee = election.nominate("101", &form());
+    let [member, _] = &election.members;
+    let list = format!("{}/nominations", election.path());
+    let path = format!("{list}/{}", nominee.id);
+    let audit = format!("/api/v1/communities/{}/audit", election.community);
+    let log = election.chair.get(&audit).ok(200);
+
+    let shown = member.get(&path);
+
+    assert_eq!(shown.ok(200), member.get(&list).ok(200)["items"][0]);
+    assert!(!shown.text.contains("张三"), "{}", shown.text);
+    assert_eq!(election.chair.get(&audit).ok(200), log);
+
+    // A review must not apply to a form that was changed after it was read.
+    let review = |etag: &str| {
+        let request = member.request("POST", &format!("{path}/reviews"));
+        request.header("If-Match", etag).json(&json!({ "verdict": "accept" })).send()
+    };
+    nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(60, 40)).send().ok(200);
+    review(&shown.etag()).problem(412, "stale");
+
+    review(&member.get(&path).etag()).ok(200);
+    assert_eq!(member.get(&path).ok(200)["own_review"], "given");
+}
+
 stories!(
+    a_nomination_can_be_read_without_personal_data_or_a_log_entry,
     a_reviewer_sees_no_verdict_before_giving_their_own,
     an_owner_can_self_nominate_with_a_code_and_become_a_candidate,
     missing_fields_are_reported_before_the_code_is_used_up,
@@ -993,6 +1022,28 @@ fn a_stolen_database_reveals_no_nominee_data() {
             ("photo", &[0xff, 0xd8, 0xff, 0xe0]),
         ] {
             assert!(!contains(&bytes, value), "{what}");
+        }
+    }
+}
+
+#[test]
+fn the_schema_requires_exactly_the_fields_without_which_a_form_is_refused() {
+    let server = Server::on_sqlite();
+    let election = Election::nominating(&server);
+    let nominee = election.nominate("101", &form());
+    let schema = document()["components"]["schemas"]["NominationForm"].take();
+
+    for (pointer, schema) in [("", &schema), ("/statements", &schema["properties"]["statements"])] {
+        for name in schema["properties"].as_object().unwrap().keys() {
+            let mut form = form();
+            form.pointer_mut(pointer).unwrap().as_object_mut().unwrap().remove(name);
+
+            let etag = nominee.asks(&server, "GET", "").send().etag();
+            let answer =
+                nominee.asks(&server, "PUT", "").header("If-Match", &etag).json(&form).send();
+
+            let is_required = schema["required"].as_array().unwrap().contains(&json!(name));
+            assert_eq!(answer.status != 200, is_required, "{name}: {}", answer.text);
         }
     }
 }

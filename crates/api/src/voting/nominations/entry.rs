@@ -16,7 +16,7 @@ use yepiao_server::{
 };
 use zeroize::Zeroizing;
 
-use crate::voting::nominations::form::NominationForm;
+use crate::voting::nominations::form::{DraftNominationForm, NominationForm};
 use crate::voting::nominations::{CreatedNomination, NominationPath, nomination_reply};
 
 /// The origin of a nomination.
@@ -66,7 +66,9 @@ struct NewNomination {
     /// The nominee's phone number. Defaults to the number on the roll.
     #[schema(value_type = Option<String>, max_length = 20)]
     phone: Option<Zeroizing<String>>,
-    form: NominationForm,
+    /// A self-nomination needs `statements`, `pledged` and `publishable`. A recommended nominee
+    /// adds them when she agrees to stand.
+    form: DraftNominationForm,
 }
 
 /// A check of the nominee's identity document.

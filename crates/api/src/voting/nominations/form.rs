@@ -1,7 +1,8 @@
 //! The nomination form (自荐表、推荐表) as JSON.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::openapi::{RefOr, Schema, Type};
+use utoipa::{PartialSchema, ToSchema};
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
 use yepiao_flows::voting::nominations::FormInput;
@@ -41,7 +42,7 @@ pub(super) struct StatementAnswers {
 /// plans.
 #[derive(Clone, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub(super) struct NominationForm {
+pub(super) struct DraftNominationForm {
     /// `male` or `female`.
     sex: Sex,
     birth: BirthMonth,
@@ -64,11 +65,11 @@ pub(super) struct NominationForm {
     plans: String,
     #[serde(default)]
     statements: StatementAnswers,
-    /// Whether the nominee confirmed the pledge (承诺书).
+    /// Whether the nominee confirmed the pledge (承诺书). She cannot stand without it.
     #[serde(default)]
     pledged: bool,
     /// Whether the nominee gave separate consent to the publication of this data (个人信息保护法,
-    /// article 25).
+    /// article 25). She cannot stand without it.
     #[serde(default)]
     publishable: bool,
     /// The number of characters in the surname, needed only for unusual surnames. It affects
@@ -77,8 +78,49 @@ pub(super) struct NominationForm {
     surname: Option<u8>,
 }
 
+/// A form that the nominee has signed, so her declarations are required.
+///
+/// Only the schema differs from a draft's. The flow checks the declarations, because it reports
+/// them together with the form's other mistakes, in words for the nominee.
+#[derive(Clone, Deserialize)]
+#[serde(transparent)]
+pub(super) struct NominationForm(DraftNominationForm);
+
+impl PartialSchema for NominationForm {
+    fn schema() -> RefOr<Schema> {
+        let mut statements = StatementAnswers::schema();
+        if let RefOr::T(Schema::Object(statements)) = &mut statements {
+            statements.required = statements.properties.keys().cloned().collect();
+            for answer in statements.properties.values_mut() {
+                if let RefOr::T(Schema::Object(answer)) = answer {
+                    answer.schema_type = Type::Boolean.into();
+                }
+            }
+        }
+
+        let mut form = DraftNominationForm::schema();
+        if let RefOr::T(Schema::Object(form)) = &mut form {
+            form.properties.insert("statements".to_owned(), statements);
+            form.required.extend(["statements", "pledged", "publishable"].map(str::to_owned));
+        }
+        form
+    }
+}
+
+impl ToSchema for NominationForm {
+    fn schemas(schemas: &mut Vec<(String, RefOr<Schema>)>) {
+        DraftNominationForm::schemas(schemas);
+    }
+}
+
 impl From<NominationForm> for FormInput {
-    fn from(form: NominationForm) -> Self {
+    fn from(NominationForm(form): NominationForm) -> Self {
+        form.into()
+    }
+}
+
+impl From<DraftNominationForm> for FormInput {
+    fn from(form: DraftNominationForm) -> Self {
         let StatementAnswers {
             serves_property_company,
             owes_property_fee,
@@ -110,7 +152,6 @@ impl From<NominationForm> for FormInput {
 
 /// The nomination form as submitted.
 #[derive(Serialize, ToSchema)]
-#[schema(as = FormTold)]
 pub(super) struct SubmittedForm {
     name: String,
     sex: Sex,

@@ -10,7 +10,7 @@ import { useDraft } from '../draft.ts';
 import { tell } from '../told.ts';
 import ChangeProblem from './ChangeProblem.vue';
 import FormPart from './FormPart.vue';
-import { validatePaperForm, newForm, toForm } from './paper.ts';
+import { validatePaperForm, newForm, toSignedForm } from './paper.ts';
 import { sendIdentity, type NominationPath } from './requests.ts';
 import { TEXTS } from './words.ts';
 
@@ -31,7 +31,7 @@ const save = (): Promise<void> =>
     const problems = validatePaperForm(fields, true);
     if (problems.length > 0) throw new Refused('fields', t(TEXTS.fix), 422, 0, '', problems);
 
-    await sendIdentity(path, version, toForm(fields, true));
+    await sendIdentity(path, version, toSignedForm(fields));
     clear();
 
     tell(bilingual(`${nominee.form.name}：${TEXTS.consented.zh}`, `${nominee.form.name}: ${TEXTS.consented.en}`));

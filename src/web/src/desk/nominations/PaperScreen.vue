@@ -20,7 +20,7 @@ import FormPart from './FormPart.vue';
 import NominationReceipt from './NominationReceipt.vue';
 import './nominations.css';
 import { candidatesPath } from './nominations.ts';
-import { validatePaperForm, newForm, toForm, type RecordedNomination, type PaperForm } from './paper.ts';
+import { validatePaperForm, newForm, toForm, toSignedForm, type RecordedNomination, type PaperForm } from './paper.ts';
 import RecommenderField from './RecommenderField.vue';
 import { sendIdentity, sendPhoto } from './requests.ts';
 import { TEXTS as NOMINATION_TEXTS } from './words.ts';
@@ -108,6 +108,7 @@ const save = (): Promise<void> =>
     if (problems.length > 0) throw new Refused('fields', t(TEXTS.fix), 422, 0, '', problems);
 
     const form = toForm(fields, signed.value);
+    const signedForm = toSignedForm(fields);
     const phone = fields.phone.trim();
     const number = idNumber.value.trim();
     const unit = { building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() };
@@ -141,7 +142,7 @@ const save = (): Promise<void> =>
 
     try {
       if (!isSelfNominated.value && signed.value) {
-        const identified = await sendIdentity(nomination, created.version, form);
+        const identified = await sendIdentity(nomination, created.version, signedForm);
         created.version = identified.version;
       }
     } catch (reason) {

@@ -23,7 +23,7 @@ export interface RecordedNomination extends Schema<'NominationMade'> {
 }
 
 /** Creates a form, optionally prefilled. The pledge and consent must always be entered again from the paper. */
-export const newForm = (existing?: Schema<'FormTold'>): PaperForm => ({ ...newAnswers(existing), surname: '' });
+export const newForm = (existing?: Schema<'SubmittedForm'>): PaperForm => ({ ...newAnswers(existing), surname: '' });
 
 /** Lists the missing or invalid fields by their API names. A signed form has more required fields. */
 export function validatePaperForm(paper: PaperForm, signed: boolean): readonly FieldProblem[] {
@@ -44,9 +44,14 @@ export function validatePaperForm(paper: PaperForm, signed: boolean): readonly F
   return problems;
 }
 
+export const toSignedForm = (paper: PaperForm): Schema<'NominationForm'> => ({
+  ...toOwnersForm(paper),
+  surname: Number(paper.surname) || null,
+});
+
 /** Builds the request body. If the nominee has not signed, the declarations and consent are left blank. */
-export function toForm(paper: PaperForm, signed: boolean): Schema<'NominationForm'> {
-  const form = { ...toOwnersForm(paper), surname: Number(paper.surname) || null };
+export function toForm(paper: PaperForm, signed: boolean): Schema<'DraftNominationForm'> {
+  const form = toSignedForm(paper);
   const unanswered = Object.fromEntries(statements.map((name) => [name, null]));
   return signed ? form : { ...form, statements: unanswered, pledged: false, publishable: false };
 }

@@ -24,7 +24,7 @@ export interface Answers {
 const answered = (told: boolean | null | undefined): 'yes' | 'no' | '' => (told === true ? 'yes' : told === false ? 'no' : '');
 
 /** Empty, or what was told before. Pledge and consent are given anew with each form. */
-export function newAnswers(told?: Schema<'FormTold'>): Answers {
+export function newAnswers(told?: Schema<'SubmittedForm'>): Answers {
   const own = Object.fromEntries(statements.map((name) => [name, answered(told?.statements[name])])) as Answers['statements'];
   return reactive({
     sex: told?.sex === 'male' || told?.sex === 'female' ? told.sex : '',
@@ -51,7 +51,10 @@ export const toForm = (own: Answers): Schema<'NominationForm'> => ({
   occupation: orNull(own.occupation),
   resume: own.resume.trim(),
   plans: own.plans.trim(),
-  statements: Object.fromEntries(statements.map((name) => [name, own.statements[name] === '' ? null : own.statements[name] === 'yes'])),
+  // An open question is sent as null, so that the service points at it.
+  statements: Object.fromEntries(
+    statements.map((name) => [name, own.statements[name] === '' ? null : own.statements[name] === 'yes']),
+  ) as Schema<'NominationForm'>['statements'],
   pledged: own.pledged,
   publishable: own.publishable,
 });
