@@ -86,6 +86,10 @@ struct SlipView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     link: Option<String>,
+    /// `POST` to this path to get the link's QR code as PNG. Missing if `link` is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    qr_code_path: Option<String>,
 }
 
 /// Path parameters of a voter.
@@ -139,7 +143,12 @@ fn print_slips(
         let origin = service.web_origin();
         let printed_slips = slips::load_for_printing(ctx, access, &poll, &filter, origin)?;
 
+        let voters = format!("/api/v1/communities/{}/polls/{}/voters", path.community, path.poll);
         let to_view = |slip: slips::PrintedSlip| SlipView {
+            qr_code_path: slip
+                .fragment
+                .is_some()
+                .then(|| format!("{voters}/{}/slip/code", slip.number)),
             number: slip.number,
             room: slip.unit.to_string(),
             building: slip.unit.building,
