@@ -73,9 +73,12 @@ fn json_row_with_a_mistyped_id_number_needs_review(server: &Server) {
 fn invalid_json_row_is_reported_without_its_values(server: &Server) {
     let (community, chair) = create_community(server);
 
-    for (field, value) in
-        [("area_centi_m2", json!(89.05)), ("building", json!(" ")), ("use", json!(ZHANG))]
-    {
+    for (field, value) in [
+        ("area_centi_m2", json!(89.05)),
+        ("building", json!(" ")),
+        ("room", json!("\u{200b}")),
+        ("use", json!(ZHANG)),
+    ] {
         let mut rows = rows();
         rows[1][field] = value;
 
@@ -107,6 +110,22 @@ fn json_rows_have_the_same_row_limit_as_a_spreadsheet() {
 
     assert!(from_file["code"].is_string());
     assert_eq!(from_rows["code"], from_file["code"]);
+    assert!(from_rows["title"].as_str().unwrap().starts_with("rows 的行数"), "{from_rows}");
+}
+
+#[test]
+fn answers_to_json_rows_speak_of_neither_files_nor_columns() {
+    let server = Server::on_sqlite();
+    let (community, chair) = create_community(&server);
+    let row = |name: &str| json!([{ "building": "1", "room": "101", "area_centi_m2": 8900, "name": name }]);
+
+    let too_large = send(&chair, &community, &row(&"a".repeat(16 << 20)));
+    assert_eq!(too_large.problem(413, "too_large")["detail"], "提交的 JSON 最大 16 MiB");
+
+    let nameless = send(&chair, &community, &row(""));
+    let preview = chair.get(nameless.header("location").unwrap()).ok(200)["preview"].take();
+    assert_eq!(preview["waiting"], 1);
+    assert!(!preview["notes"].to_string().contains("column"), "{preview}");
 }
 
 fn an_import_that_only_replaces_a_phone_number_reports_a_change(server: &Server) {

@@ -414,8 +414,8 @@ impl Note {
     pub(super) fn names_absent() -> Self {
         Self::new(
             "names_absent",
-            "文件里没有找到业主姓名一列。可以只收房号和面积，请业主以后自己登记。".into(),
-            "No column with owners' names was found. You can import the flats and areas, and let the owners register later.".into(),
+            "没有找到业主姓名。可以只收房号和面积，请业主以后自己登记。".into(),
+            "No owners' names were found. You can import the flats and areas, and let the owners register later.".into(),
         )
     }
 

@@ -4,6 +4,7 @@ use std::future::poll_fn;
 use std::pin::pin;
 use std::time::Duration;
 
+use actix_web::HttpMessage as _;
 use actix_web::body::{BodyStream, MessageBody as _};
 use actix_web::rt::time::timeout;
 use actix_web::web::{self, Bytes};
@@ -65,10 +66,17 @@ impl Call {
             Err(Code::TooLarge) => {
                 let max_mib = max_bytes.div_ceil(1 << 20);
                 let [zh, en] = advice;
-                let messages = [
-                    format!("文件最大 {max_mib} MiB；{zh}"),
-                    format!("Files can be at most {max_mib} MiB; {en}"),
-                ];
+                let messages = if self.request.content_type() == "application/json" {
+                    [
+                        format!("提交的 JSON 最大 {max_mib} MiB"),
+                        format!("The JSON body can be at most {max_mib} MiB"),
+                    ]
+                } else {
+                    [
+                        format!("文件最大 {max_mib} MiB；{zh}"),
+                        format!("Files can be at most {max_mib} MiB; {en}"),
+                    ]
+                };
                 let explanation =
                     yepiao_flows::Explanation { messages, latest: None, fields: Vec::new() };
                 Err(self
