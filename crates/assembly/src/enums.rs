@@ -1,7 +1,8 @@
 //! How the service stores this crate's enums and describes them in OpenAPI. The verifier is built
 //! without this module.
 
-use yepiao_enums::{TextEnum, enum_schemas, impl_text_enum, text_column};
+use yepiao_enums::schema::string_enum_schema;
+use yepiao_enums::{TextEnum, enum_schemas, impl_schema, impl_text_enum, text_column};
 
 use crate::{
     ballot_kind, board, convener, course, duties, fund, list, meeting, message, nomination, notice,
@@ -121,6 +122,17 @@ enum_schemas!(
     roll_import::Topic as "ImportTopic",
     term::EventKind as "TermEventKind",
     term::Office as "CommitteeOffice",
-    term::Standing as "MemberStanding",
-    unsupported_place::UnsupportedPlace
+    term::Standing as "MemberStanding"
+);
+
+// The other variants remain only because communities stored them before their places had rules.
+impl_schema!(
+    unsupported_place::UnsupportedPlace,
+    "UnsupportedPlace",
+    string_enum_schema(
+        place::Place::list()
+            .filter(|place| !place.is_supported())
+            .filter_map(|place| place.unsupported_place)
+            .map(TextEnum::as_str)
+    )
 );

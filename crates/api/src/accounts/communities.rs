@@ -40,7 +40,7 @@ struct CommunitiesQuery {
 /// A community's data.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = AboutCommunity)]
+#[schema(as = CommunityInput)]
 pub(crate) struct CommunityBody {
     /// The name by which the community is commonly known.
     #[schema(min_length = 1, max_length = 60, example = "湖光小区")]
@@ -78,9 +78,10 @@ pub(crate) struct Community {
     address: String,
     /// The local rule set.
     rules: String,
-    /// The community's place, if Yepiao has no rule set for it.
+    /// The community's place, if Yepiao had no rule set for it when it was chosen. If it has one
+    /// now, change `rules` to it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[schema(value_type = Option<String>, nullable = false)]
     unsupported_place: Option<UnsupportedPlace>,
     /// IANA name of the time zone.
     time_zone: String,

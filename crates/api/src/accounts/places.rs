@@ -43,7 +43,7 @@ struct Place {
     unsupported_place: Option<UnsupportedPlace>,
     /// The `unsupported_place` that communities here stored before the place was supported.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[schema(value_type = Option<String>, nullable = false)]
     formerly_unsupported_as: Option<UnsupportedPlace>,
     phone: PlacePhoneVotes,
     ballot: PlaceBallots,

@@ -7,6 +7,7 @@ use crate::builders::polls::step;
 use crate::builders::{Stage, list_kinds, read_list, read_sheet};
 use crate::prelude::*;
 use crate::support::assertions::assert_contains;
+use crate::support::document::document;
 
 const WARNING: &str = "当地领了票就算参加表决，所以结果可能不同";
 
@@ -108,3 +109,17 @@ stories!(
     a_city_without_rules_cannot_take_those_of_its_province,
     the_result_has_a_warning_that_the_chair_cannot_remove_unnoticed
 );
+
+#[test]
+fn only_places_without_rules_are_offered_as_unsupported() {
+    let offered = document()["components"]["schemas"]["UnsupportedPlace"]["enum"].take();
+    assert_eq!(offered, json!(["shenzhen", "sichuan"]));
+
+    let server = Server::on_sqlite();
+    let details = json!({
+        "name": "湖光小区", "address": "湖光路1号", "rules": "national", "unsupported_place": "x"
+    });
+    let refused = server.operator().post("/api/v1/communities", &details);
+    assert_contains(&refused.problem(400, "bad_body").to_string(), &["shenzhen", "sichuan"]);
+    assert!(!refused.text.contains("guangzhou"), "{}", refused.text);
+}

@@ -23,10 +23,11 @@ export const fieldsOf = ({
   formed,
 });
 
-export const bodyOf = ({ name, address, place, formed }: CommunityFields): Schema<'AboutCommunity'> => ({
+export const bodyOf = ({ name, address, place, formed }: CommunityFields): Schema<'CommunityInput'> => ({
   name: name.trim(),
   address: address.trim(),
   rules: place.rules,
-  unsupported_place: place.unsupportedPlace,
+  // The service also takes back a place that has become supported since it was stored.
+  unsupported_place: place.unsupportedPlace as Schema<'UnsupportedPlace'> | null,
   group_formed_on: formed || null,
 });

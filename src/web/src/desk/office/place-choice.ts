@@ -4,7 +4,7 @@ import type { Place } from './places.ts';
 /** How a community stores its place. `rules` is empty until the user has chosen one. */
 export interface StoredPlace {
   readonly rules: string;
-  readonly unsupportedPlace: NonNullable<Place['unsupported_place']> | null;
+  readonly unsupportedPlace: string | null;
 }
 
 export const NO_PLACE: StoredPlace = { rules: '', unsupportedPlace: null };
