@@ -103,8 +103,8 @@ pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Comman
         StartFault::Identity(_) => lang.pick("实名认证的设置不对", "real-name service"),
         StartFault::Database(_) => lang.pick("数据库不能用", "database"),
         StartFault::Listen(error) if error.kind() == std::io::ErrorKind::AddrInUse => lang.pick(
-            "端口已被占用。请先停掉占用它的程序（例如试办或演示），或者换一个端口，例如 --listen 127.0.0.1:8081",
-            "the port is taken; stop the other program, or choose another port with --listen, as in --listen 127.0.0.1:8081",
+            "端口已被占用。请先停掉占用它的程序（例如试办或演示），或者换一个端口，例如 --port 8081",
+            "the port is taken; stop the other program, or choose another port, as in --port 8081",
         ),
         StartFault::Listen(error) if error.kind() == std::io::ErrorKind::InvalidInput => lang.pick(
             "--listen 要写明地址和端口，例如 127.0.0.1:8081",

@@ -33,6 +33,15 @@ pub(super) fn command(lang: Language) -> Command {
                 )),
         )
         .arg(
+            // Compose and Kubernetes use YEPIAO_PORT for other things, so this has no variable.
+            Arg::new("port").long("port").value_name("N").value_parser(value_parser!(u16)).help(
+                lang.pick(
+                    "端口，代替 --listen 里的端口；0 表示任选一个",
+                    "the port, instead of the one in --listen; 0 picks a free one",
+                ),
+            ),
+        )
+        .arg(
             Arg::new("cache-mib")
                 .long("cache-mib")
                 .env("YEPIAO_CACHE_MIB")
@@ -154,6 +163,15 @@ pub(super) fn tell_operator(message: &str, matches: &ArgMatches) {
     }
 }
 
+/// Combines the host of `--listen` with `--port`, if that is given.
+fn choose_listen_address(matches: &ArgMatches) -> String {
+    let listen = matches.get_one::<String>("listen").map_or("", String::as_str);
+    let Some(port) = matches.get_one::<u16>("port") else { return listen.to_owned() };
+
+    let with_port = listen.rsplit_once(':').filter(|(_, own)| own.parse::<u16>().is_ok());
+    format!("{}:{port}", with_port.map_or(listen, |(host, _)| host))
+}
+
 /// Returns the configured public URL, or else one for this machine. For port 0, it also returns the
 /// listener that it had to bind to learn the port.
 fn choose_public_url(
@@ -204,8 +222,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         ));
     }
 
-    let listen_address = matches.get_one::<String>("listen").map_or("", String::as_str);
-    let (public_url, listener) = choose_public_url(listen_address, matches, lang)
+    let listen_address = choose_listen_address(matches);
+    let (public_url, listener) = choose_public_url(&listen_address, matches, lang)
         .map_err(|error| describe_start_fault(&StartFault::Listen(error), lang))?;
 
     let folder_lock = first_start::prepare(matches, lang)?;
@@ -235,7 +253,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
     let started = match listener {
         Some(listener) => service.start_on(listener, ROUTES),
-        None => service.start(listen_address, ROUTES),
+        None => service.start(&listen_address, ROUTES),
     };
     let running_service = started.map_err(|fault| describe_start_fault(&fault, lang))?;
     let service = running_service.service();

@@ -259,3 +259,22 @@ fn a_public_url_may_end_with_a_slash_and_admin_commands_remember_it() {
     let refusal = invite(&["--lang", "zh", "--public-url", "https://example.org/a"]).expect_error();
     assert!(refusal.contains("请写成") && !refusal.contains("path"), "{refusal}");
 }
+
+#[test]
+fn the_port_option_replaces_the_port_of_the_address_and_of_links() {
+    let taken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = taken.local_addr().unwrap();
+    let folder = tempdir().unwrap();
+
+    let mut command = yepiao(folder.path(), &["serve", "--port", "0"]);
+    command.env("YEPIAO_LISTEN", address.to_string());
+    let mut service = Process::spawn(command);
+    let port = service.wait_for_port();
+    service.wait_for_line("admin invite");
+    assert_eq!(accept(port, &run(folder.path(), &INVITE).ok(), "wangli"), 201);
+    drop(service);
+
+    let command = yepiao(folder.path(), &["serve", "--port", &address.port().to_string()]);
+    let refusal = Process::spawn(command).refusal();
+    assert!(refusal.contains("the port is taken") && refusal.contains("--port"), "{refusal}");
+}
