@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 /// The data for creating an account from an invitation link.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = Accept)]
+#[schema(as = NewAccount)]
 pub(crate) struct AcceptBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]
@@ -36,7 +36,6 @@ pub(crate) struct AcceptBody {
 
 /// A new account.
 #[derive(Serialize, ToSchema)]
-#[schema(as = Accepted)]
 pub(crate) struct CreatedAccount {
     /// The account's id.
     account: String,
@@ -57,7 +56,7 @@ pub(crate) struct ResetBody {
 /// Identifies a one-time link by its secret.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = Join)]
+#[schema(as = InvitationSecret)]
 pub(crate) struct LinkBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]

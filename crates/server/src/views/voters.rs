@@ -180,7 +180,7 @@ impl From<PaperSummary> for PaperListItem {
 /// A filter for voters. If no condition is set, it matches all voters.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = VotersAsked)]
+#[schema(as = VoterFilter)]
 pub struct VoterQuery {
     #[schema(max_length = 40)]
     building: Option<String>,

@@ -64,7 +64,7 @@ export const openBallot: typeof Public.openBallot = async (link, { language = 'z
     },
 
     async startRealNameCheck() {
-      const { address } = await client.json<Schemas['Referred']>('/cast-sessions/official', { session });
+      const { address } = await client.json<Schemas['RealNameLink']>('/cast-sessions/official', { session });
       return address;
     },
 

@@ -2,7 +2,7 @@
 import { bilingual, type Bilingual } from '../i18n/text.ts';
 import type { Schema } from './query.ts';
 
-export type Struck = Schema<'StruckShown'>;
+export type Struck = Schema<'RemovedCandidate'>;
 
 export const CAUSES: Readonly<Record<string, Bilingual>> = {
   withdrew: bilingual('本人已退出', 'withdrew'),

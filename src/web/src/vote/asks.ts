@@ -5,7 +5,7 @@ import type { Question } from '../crypto/election.ts';
 import { said, type Said } from '../audit/said.ts';
 
 type Item = components['schemas']['PollItem'];
-type Struck = components['schemas']['StruckShown'];
+type Struck = components['schemas']['RemovedCandidate'];
 export type ChoiceItem = Extract<Item, { type: 'choice' }>;
 export type Candidate = components['schemas']['Candidate'];
 

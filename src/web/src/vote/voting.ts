@@ -409,7 +409,7 @@ export async function checkConfirmation(of = state.session?.session ?? ''): Prom
 /** Gets the address of a real-name service for this voter. It is kept for a tab that is loaded again on the way back. */
 export async function startReferral(): Promise<void> {
   const own = state.session?.session ?? '';
-  const { address } = await json<Schemas['Referred']>(path('cast-sessions/official'), { body: { session: own } });
+  const { address } = await json<Schemas['RealNameLink']>(path('cast-sessions/official'), { body: { session: own } });
   state.referred = { session: own, address };
   keepBallot();
 }

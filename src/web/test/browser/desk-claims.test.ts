@@ -497,7 +497,7 @@ test('five corrections of the roll can be reviewed by keyboard, and a concurrent
   const last = (await listClaims())[4]?.id;
   const path = `/api/v1/communities/${community}/claims/${last}`;
   const looked = await chair.ask('POST', `${path}/look`);
-  const { base } = looked.body as Schema<'LookedAt'>;
+  const { base } = looked.body as Schema<'ClaimDetails'>;
   await chair.ok('POST', `${path}/confirm`, {
     body: { base: base ?? '', becomes: 'joins', answer: '已登记' },
     headers: { 'If-Match': looked.etag },

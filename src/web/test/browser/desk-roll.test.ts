@@ -30,7 +30,7 @@ async function addCoOwner(program: Program, chair: Person, community: string): P
   const claims = `/api/v1/communities/${community}/claims`;
   const [claim] = (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', claims)).items;
   const path = `${claims}/${claim?.id}`;
-  const { base } = await chair.ok<Schema<'LookedAt'>>('POST', `${path}/look`);
+  const { base } = await chair.ok<Schema<'ClaimDetails'>>('POST', `${path}/look`);
   await chair.ok('POST', `${path}/confirm`, {
     body: { base: base ?? '', becomes: 'joins', id_number: idNumber(3), answer: '已登记' },
     headers: { 'If-Match': '"1"' },

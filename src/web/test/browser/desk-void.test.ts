@@ -37,7 +37,8 @@ test('the chair voids a stolen ballot, and the owner votes again with a new slip
   await page.getByRole('heading', { name: '通知单 3栋2单元101' }).waitFor();
 
   const countVoters = async (): Promise<number | undefined> =>
-    (await program.ok<Schema<'OfAll'>>('GET', `/api/v1/public/polls/${stage.poll}/turnout`)).turnout?.took_part.people;
+    (await program.ok<Schema<'PollTurnout'>>('GET', `/api/v1/public/polls/${stage.poll}/turnout`)).turnout?.took_part
+      .people;
   expect(await countVoters()).toBe(0);
 
   await stage.chair.signIn();

@@ -104,8 +104,8 @@ async function actOnForm(stage: Stage, member: 0 | 1, id: string, action: string
   await stage.members[member]!.change('POST', `${path}/${action}`, body, `${path}/look`, 'POST');
 }
 
-const readForm = (stage: Stage, id: string): Promise<Schema<'NominationLookedAt'>> =>
-  stage.chair.ok<Schema<'NominationLookedAt'>>('POST', `${stage.path}/nominations/${id}/look`);
+const readForm = (stage: Stage, id: string): Promise<Schema<'NominationDetails'>> =>
+  stage.chair.ok<Schema<'NominationDetails'>>('POST', `${stage.path}/nominations/${id}/look`);
 
 /** Opens the reviews, and sends a form with a photo and without a code. Returns its ID. */
 async function sendUncheckedForm(phone: Page, stage: Stage, name: string): Promise<string> {

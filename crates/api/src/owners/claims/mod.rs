@@ -25,7 +25,6 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// A stored photo or document.
 #[derive(Serialize, ToSchema)]
-#[schema(as = KeptFile)]
 pub(crate) struct StoredFile {
     id: String,
     /// `image/jpeg` or `application/pdf`.

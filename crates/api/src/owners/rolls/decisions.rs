@@ -36,6 +36,7 @@ struct ColumnMappingBody {
     /// `room`, `address`, `use`, `area`, `area_basis`, `certificate`, `name`, `id_kind`,
     /// `id_number`, `phone`, `share`, `developer`, `representative`, `guardian`, `remark`,
     /// `ignored`.
+    #[schema(value_type = std::collections::BTreeMap<String, String>)]
     #[schema(example = json!({ "产权面积": "area" }))]
     columns: ColumnMapping,
 }

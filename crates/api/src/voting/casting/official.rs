@@ -23,7 +23,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// A link to the real-name service's page.
 #[derive(Serialize, ToSchema)]
-#[schema(as = Referred)]
+#[schema(as = RealNameLink)]
 struct IdentityLinkView {
     /// The external service's URL, which the voter opens.
     #[schema(value_type = String)]

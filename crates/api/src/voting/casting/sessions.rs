@@ -141,7 +141,6 @@ struct VotingSession {
 
 /// The voter's details, as printed on the slip.
 #[derive(Serialize, ToSchema)]
-#[schema(as = SlipOf)]
 struct SlipVoter {
     building: String,
     stair: String,
@@ -161,7 +160,6 @@ struct SlipVoter {
 
 /// A voter's currently valid ballot.
 #[derive(Serialize, ToSchema)]
-#[schema(as = CountsNow)]
 struct CurrentBallot {
     on_paper: bool,
     at: Rfc3339,
@@ -174,7 +172,7 @@ struct CurrentBallot {
 /// Identifies a voting session.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = TheSession)]
+#[schema(as = CastSessionId)]
 pub(super) struct SessionBody {
     #[schema(value_type = String, max_length = 64)]
     pub(super) session: Zeroizing<String>,

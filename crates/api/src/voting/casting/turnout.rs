@@ -44,7 +44,6 @@ impl From<Turnout> for TurnoutView {
 
 /// Turnout of a whole poll.
 #[derive(Serialize, ToSchema)]
-#[schema(as = OfAll)]
 struct PollTurnout {
     /// The turnout so far. It is missing during voting if the rule set requires it to be hidden.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -101,7 +101,6 @@ struct RollTotals {
 
 /// The turnout of a poll.
 #[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = TookPart)]
 struct Participation {
     /// All entitled voters.
     entitled: Votes,
@@ -159,7 +158,6 @@ struct OptionVotes {
 
 /// A sentence about the result. The Chinese version is authoritative.
 #[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = SentenceSaid)]
 struct ResultSentence {
     zh: String,
     en: String,
@@ -213,7 +211,6 @@ struct MatterOutcomes {
 
 /// The outcome of a proposal under one rule for blank and invalid ballots.
 #[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = MatterRead)]
 struct MatterOutcome {
     took_part: Tally,
     /// How the turnout compares with the required two thirds.
@@ -318,7 +315,6 @@ struct CommitteeOutcomes {
 /// An election's outcome under one rule for blank and invalid ballots. Candidates are identified by
 /// their zero-based position in the published order.
 #[derive(Deserialize, Serialize, ToSchema)]
-#[schema(as = CommitteeRead)]
 struct CommitteeOutcome {
     took_part: Tally,
     /// How the turnout compares with the required two thirds.

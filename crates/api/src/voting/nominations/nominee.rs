@@ -36,7 +36,7 @@ struct NumberPath {
 /// Name and unit of somebody who wants to nominate themselves.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = WhoNominates)]
+#[schema(as = NominationCodeRequest)]
 struct CodeRequest {
     unit: Unit,
     /// The name as written on the roll.

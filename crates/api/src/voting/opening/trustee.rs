@@ -24,7 +24,7 @@ struct CeremonyLinkBody {
 /// A key ceremony message, as written by `yepiao trustee`.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = HandedIn)]
+#[schema(as = NewTrusteeMessage)]
 struct CeremonyMessageBody {
     /// The part of the link after `#`.
     #[schema(value_type = String, max_length = 100)]

@@ -24,7 +24,7 @@ use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
 /// The request body for a step that is allowed only after a legally required period has ended.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(as = Advance)]
+#[schema(as = StepRequest)]
 struct AdvanceBody {
     /// The reason for shortening a legal period. It is published. Without it, the step is refused
     /// until the period ends. To shorten several periods, give a reason for each in

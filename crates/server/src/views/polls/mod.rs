@@ -303,7 +303,7 @@ struct MissedDeadlineView {
 
 /// A candidate who was removed from the election after the announcement.
 #[derive(Serialize, ToSchema)]
-#[schema(as = StruckShown)]
+#[schema(as = RemovedCandidate)]
 struct RemovedCandidateView {
     /// The candidate's zero-based position in the published order.
     candidate: usize,
@@ -340,7 +340,6 @@ impl From<&polls::RemovedCandidate> for RemovedCandidateView {
 
 /// The public data of a poll.
 #[derive(Serialize, ToSchema)]
-#[schema(as = PollStands)]
 pub struct PollSummary {
     /// The poll's id: 22 Base58 characters. It is also used in links.
     pub id: String,

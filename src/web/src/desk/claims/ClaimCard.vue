@@ -51,7 +51,7 @@ function reportIfOutdated(): void {
 }
 watch(details, reportIfOutdated, { once: true });
 
-const papers = computed<{ file: Schema<'KeptFile'>; name: Bilingual }[]>(() => {
+const papers = computed<{ file: Schema<'StoredFile'>; name: Bilingual }[]>(() => {
   if (!details.value || work.value === 'live') return [];
 
   const { photo, earlier_photo: earlier } = details.value.enrolment ?? {};

@@ -16,7 +16,7 @@ import { TEXTS } from './words.ts';
 const { community, claim, file, name } = defineProps<{
   community: string;
   claim: string;
-  file: Schema<'KeptFile'>;
+  file: Schema<'StoredFile'>;
   /** The display name, such as "Document 1". */
   name: string;
 }>();

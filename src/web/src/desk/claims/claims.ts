@@ -7,7 +7,7 @@ import { linkTo } from '../link.ts';
 import type { ListQuery } from '../pages.ts';
 
 export type Claim = Schema<'Claim'>;
-export type Details = Schema<'LookedAt'>;
+export type Details = Schema<'ClaimDetails'>;
 export type Enrolment = Schema<'EnrolmentDetails'>;
 
 export const claimsPage = (community: string, query: ListQuery) =>

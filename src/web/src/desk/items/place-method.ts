@@ -5,7 +5,7 @@ import { api, read } from '../client.ts';
 import { findChosenPlace } from '../office/place-choice.ts';
 import { loadPlaces } from '../office/places.ts';
 
-export type VotingMethod = Pick<Schema<'AboutPoll'>, 'paper_only' | 'ballot'>;
+export type VotingMethod = Pick<Schema<'PollInput'>, 'paper_only' | 'ballot'>;
 
 /** The server leaves phone votes on in this case, because API clients hold trial elections on localhost. */
 export const limitToReachableMethod = (): VotingMethod => (hasPublicAddress() ? {} : { paper_only: true });

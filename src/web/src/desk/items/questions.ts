@@ -151,7 +151,7 @@ function itemOf({
 }
 
 /** Builds the request body. An update replaces the whole poll, so it must include everything that `textOf` reads. */
-export function bodyOf({ convener, title, text, extent, annexes, questions }: PollText): Schema<'AboutPoll'> {
+export function bodyOf({ convener, title, text, extent, annexes, questions }: PollText): Schema<'PollInput'> {
   return {
     convener,
     title: title.trim(),

@@ -7,7 +7,7 @@ import { readWhole } from '../whole.ts';
 import { loadForms, type FormPage } from './unchecked.ts';
 
 export type Nomination = RowOf<'/api/v1/communities/{community}/polls/{poll}/nominations'>;
-export type NominationDetails = Schema<'NominationLookedAt'>;
+export type NominationDetails = Schema<'NominationDetails'>;
 
 export interface Place {
   readonly community: string;

@@ -11,7 +11,7 @@ import type { NominationPath } from './requests.ts';
 export function toCandidate(
   { community, poll, nomination }: NominationPath,
   { photos }: NominationDetails,
-  form: Schema<'FormTold'>,
+  form: Schema<'SubmittedForm'>,
 ): Schema<'Candidate'> {
   const { name, address, birth, political_status, occupation, resume, plans } = form;
   const photo = photos.find(({ digest }) => digest === form.photo);

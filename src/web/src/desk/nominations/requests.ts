@@ -10,7 +10,7 @@ export interface NominationPath {
 }
 
 /** Reads a nomination with its personal data. The access is logged. */
-export const openNomination = (path: NominationPath): Promise<Versioned<Schema<'NominationLookedAt'>>> =>
+export const openNomination = (path: NominationPath): Promise<Versioned<Schema<'NominationDetails'>>> =>
   readVersion(
     api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', { params: { path } }),
   );

@@ -67,7 +67,7 @@ export async function issueMissingPapers(path: PollPath, numbers: number[], boxN
 }
 
 /** Returns the printable ballots. Several ballots come with a signature list for each stairwell. */
-export function readBallots(path: PollPath, body: Schema<'VotersAsked'>): Promise<string> {
+export function readBallots(path: PollPath, body: Schema<'VoterFilter'>): Promise<string> {
   const params = { path, query: { lists: (body.numbers?.length ?? 0) > 1 } };
   return read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' }));
 }

@@ -49,7 +49,7 @@ export async function fileClaim(
 
 export const toClaimRoute = ({ number }: Pick<Kept, 'number'>) => `claims/${encodeURIComponent(number)}` as const;
 
-export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> =>
+export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'StoredFile'>> =>
   fetchJson(`${toClaimRoute(kept)}/files`, { ...toUpload(file), headers: withSecret(kept) });
 
 export const attachPhotos = (kept: Kept, photos: readonly Blob[]): Promise<UploadOutcome<Blob>> =>

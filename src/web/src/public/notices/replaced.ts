@@ -9,7 +9,7 @@ export async function loadCurrentDigests({
   id,
   state,
   candidates,
-}: Pick<Schema<'PollStands'>, 'id' | 'state' | 'candidates'>): Promise<CurrentDigests> {
+}: Pick<Schema<'PollSummary'>, 'id' | 'state' | 'candidates'>): Promise<CurrentDigests> {
   const hasResult = ['counted', 'published', 'final', 'filed'].includes(state);
   const result = hasResult ? await fetchJson(`polls/${id}/result`, { fresh: true }) : undefined;
   return { candidates: candidates?.digest, result: result?.certificate_digest };

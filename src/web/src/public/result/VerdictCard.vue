@@ -9,7 +9,7 @@ import { t } from '../../i18n/index.ts';
 import type { Verdict } from './verdict.ts';
 import { W as TEXTS } from './words.ts';
 
-defineProps<{ verdict: Verdict; participation: Pick<Schema<'TookPart'>, 'took_part' | 'entitled'> }>();
+defineProps<{ verdict: Verdict; participation: Pick<Schema<'Participation'>, 'took_part' | 'entitled'> }>();
 const SIDES = [
   { side: 'people', name: TEXTS.tookPart, words: people },
   { side: 'area', name: TEXTS.area, words: area },

@@ -8,4 +8,4 @@ export type Committee = Extract<Decided, { type: 'committee' }>;
 export type Matter = Extract<Decided, { type: 'matter' }>;
 export type Choice = Extract<Decided, { type: 'choice' }>;
 /** What is shown beside the certificate: the candidates' photos, and who was struck off. */
-export type ResultPoll = Pick<Schema<'PollStands'>, 'id' | 'items' | 'struck' | 'paper_only'>;
+export type ResultPoll = Pick<Schema<'PollSummary'>, 'id' | 'items' | 'struck' | 'paper_only'>;

@@ -12,7 +12,7 @@ import { path, type Poll } from '../poll.ts';
 import { listPublicSides } from './quorum.ts';
 
 const { poll, level = 3, detailed = false } = defineProps<{ poll: Poll; /** Of its heading. */ level?: 2 | 3; /** With all figures. */ detailed?: boolean }>();
-const asked = ask(() => json<Schema<'OfAll'>>(path('turnout')));
+const asked = ask(() => json<Schema<'PollTurnout'>>(path('turnout')));
 // The poll is read again each minute; so is this.
 watch(() => poll, () => void asked.again());
 const voted = (voters: number): Said => said(`已有 ${people(voters).zh}投票`, `${people(voters).en} voted`);

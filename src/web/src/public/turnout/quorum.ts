@@ -71,7 +71,7 @@ export const listSides = ({ took_part: part, entitled }: Schema<'Turnout'>, cert
 /** Describes the public turnout. A rounded area can be below two thirds although the quorum is reached. */
 export function listPublicSides(
   turnout: Schema<'Turnout'>,
-  { coverage, area_is_rounded: isRounded, quorum_reached: hasQuorum }: Omit<Schema<'OfAll'>, 'turnout'>,
+  { coverage, area_is_rounded: isRounded, quorum_reached: hasQuorum }: Omit<Schema<'PollTurnout'>, 'turnout'>,
 ): Side[] {
   const certainty = coverage ? 'lower_bound' : 'exact';
   if (!isRounded) return listSides(turnout, certainty);
