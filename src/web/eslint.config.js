@@ -59,7 +59,7 @@ export default defineConfig(
             {
               regex: '/api\\.ts$',
               importNames: ['json'],
-              message: 'Use fetchJson, which takes the type of the response from openapi.yaml.',
+              message: 'Use fetchJson, which takes the type of the response from the API description.',
             },
           ],
         },

@@ -18,7 +18,6 @@ from urllib.parse import parse_qsl, urlsplit
 
 import httpx
 
-PACKAGE = "yepiao_client"
 # These routes exist only in a test service, so the document and the client do not have them.
 TEST_ROUTES = ("/api/test-clock", "/api/test-outbox")
 
@@ -39,10 +38,12 @@ class Relay(HTTPServer):
         self.origin = f"http://127.0.0.1:{self.server_port}"
         self.exchanges: list[Exchange] = []
 
-    def connect(self, service: httpx.Client, document: dict) -> None:
-        """Call this before serving. The service can start only after the relay, because its links contain the relay's port."""
+    def connect(self, service: httpx.Client, document: dict, package: str) -> None:
+        """Call this before any request. The service can start only after the relay, because its links contain the relay's port."""
         self.service = service
-        self.client = importlib.import_module(PACKAGE).Client(str(service.base_url)).set_httpx_client(service)
+        self.package = package
+        self.shared_parameters = document["components"].get("parameters", {})
+        self.client = importlib.import_module(package).Client(str(service.base_url)).set_httpx_client(service)
 
         # Fixed segments take precedence over parameters.
         templates = sorted(document["paths"], key=lambda template: template.count("{"))
@@ -86,10 +87,11 @@ class RelayHandler(BaseHTTPRequestHandler):
     def call_generated_client(self, body: bytes) -> Any:
         url = urlsplit(self.path)
         operation, path_values = self.server.find_operation(self.command, url.path)
-        call = importlib.import_module(f"{PACKAGE}.api.{operation['tags'][0]}.{operation['operationId']}").sync_detailed
+        call = importlib.import_module(f"{self.server.package}.api.{operation['tags'][0]}.{operation['operationId']}").sync_detailed
 
         arguments = dict(parse_qsl(url.query))
-        for parameter in operation.get("parameters", []):
+        for entry in operation.get("parameters", []):
+            parameter = self.server.shared_parameters[entry["$ref"].split("/")[-1]] if "$ref" in entry else entry
             name = parameter["name"]
             if parameter["in"] == "header" and name in self.headers:
                 arguments[name.lower().replace("-", "_")] = self.headers[name]

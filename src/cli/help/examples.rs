@@ -52,7 +52,7 @@ const EXAMPLES: &[&str] = &[
     "yepiao secrets --out secrets.toml",
     "yepiao migrate --database sqlite:yepiao.db",
     "yepiao move --to postgres://yepiao@localhost/yepiao",
-    "yepiao openapi > openapi.yaml",
+    "yepiao openapi --election > openapi.yaml",
     "yepiao simulate",
     "yepiao simulate --voters 2000 --trustees 2-of-3 --out large",
     "yepiao ballot make --election election.json --credential credential.txt \\\n    --choices choices.json --out ballot.json",

@@ -1,4 +1,4 @@
-//! Checks that `openapi.yaml` matches the routes exactly.
+//! Checks that both API descriptions match the routes exactly.
 
 use std::collections::BTreeSet;
 
@@ -17,6 +17,74 @@ fn openapi_yaml_is_up_to_date() {
             file.unwrap() == current.unwrap(),
             "{path} is old: cargo run -- openapi{options} > {path}"
         );
+    }
+}
+
+const ELECTION_API: &str = include_str!("../../../openapi.yaml");
+
+#[test]
+fn the_election_api_is_short_and_in_the_order_of_an_election() {
+    let lines = ELECTION_API.lines().count();
+    assert!(lines <= 8000, "openapi.yaml has {lines} lines");
+
+    let landmarks = [
+        "sessions_open",
+        "claims_submit",
+        "claims_confirm",
+        "nominations_submit_form",
+        "nominations_publish",
+        "slips_code",
+        "voting_cast_ballot",
+        "counting_certificate",
+    ];
+    let positions = landmarks.map(|id| ELECTION_API.find(&format!("operationId: {id}\n")).unwrap());
+    assert!(positions.is_sorted(), "{positions:?}");
+}
+
+#[test]
+fn every_election_operation_has_an_example_and_its_errors() {
+    let election: Value = serde_norway::from_str(ELECTION_API).unwrap();
+    let full = document();
+
+    for (path, method, operation) in operations(&election) {
+        let id = &operation["operationId"];
+        let request = &operation["requestBody"]["content"]["application/json"];
+        assert!(
+            request.is_null() || !request["example"].is_null(),
+            "{id}: no example of a request"
+        );
+
+        let responses = operation["responses"].as_object().unwrap();
+        let has_example = responses.values().any(|response| {
+            let mut media = response["content"].as_object().into_iter().flatten();
+            media.any(|(_, content)| !content["example"].is_null())
+        });
+        let has_only_request = !request.is_null() && responses.contains_key("204");
+        let has_command = !operation["x-codeSamples"].is_null();
+        assert!(has_example || has_only_request || has_command, "{id}: no example");
+
+        // Only the errors that the default response describes may be left out.
+        let all = full["paths"][&path][method.to_lowercase()]["responses"].as_object().unwrap();
+        for (status, response) in all {
+            let is_general = !response["$ref"].is_null()
+                && election["components"]["responses"]["OtherError"]["description"]
+                    .as_str()
+                    .is_some_and(|text| text.contains(&format!("- {status}: ")));
+            assert!(is_general || responses.contains_key(status), "{id}: no {status}");
+        }
+    }
+}
+
+#[test]
+fn the_election_api_has_the_same_schemas_as_the_full_description() {
+    let election: Value = serde_norway::from_str(ELECTION_API).unwrap();
+    let full = document();
+    let without_line_breaks = |schema: &Value| schema.to_string().replace("\\n", " ");
+
+    for (name, schema) in election["components"]["schemas"].as_object().unwrap() {
+        let original = &full["components"]["schemas"][name];
+        assert_eq!(without_line_breaks(schema), without_line_breaks(original), "{name}");
+        assert!(!name.contains("Map") && !name.contains('_'), "{name} is the name of a Rust type");
     }
 }
 

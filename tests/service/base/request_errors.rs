@@ -151,6 +151,12 @@ fn an_invalid_value_points_to_the_operations_description(server: &Server) {
     let problem = server.operator().post(COMMUNITIES, &community).problem(422, "field_invalid");
 
     assert!(problem["hint"].as_str().unwrap().contains("`communities_found`"), "{problem}");
+    assert!(!problem["hint"].as_str().unwrap().contains("?all"), "{problem}");
+
+    // The viewer opens on the election API, which lacks this operation.
+    let office = json!({ "kind": "street", "name": "" });
+    let problem = server.operator().post("/api/v1/offices", &office).problem(422, "field_invalid");
+    assert!(problem["hint"].as_str().unwrap().contains("/api/docs?all"), "{problem}");
 }
 
 fn every_problem_type_resolves_to_its_description(server: &Server) {

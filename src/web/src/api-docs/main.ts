@@ -1,5 +1,5 @@
-/** `/api/docs`: gives the service's OpenAPI document to the viewer, RapiDoc. */
-import { type ApiDocument, withTutorialFirst } from './menu.ts';
+/** `/api/docs`: gives the election API to the viewer, RapiDoc. With `?all`, it gives the full description. */
+import { type ApiDocument, withFoldedTags, withStepsAsTags } from './menu.ts';
 import './page.css';
 
 interface Viewer extends HTMLElement {
@@ -7,12 +7,13 @@ interface Viewer extends HTMLElement {
 }
 
 async function showDocument(): Promise<void> {
-  const response = await fetch('/api/openapi.json');
+  const showsAll = new URLSearchParams(location.search).has('all');
+  const response = await fetch(showsAll ? '/api/openapi.json' : '/api/election.json');
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
   const openapi = (await response.json()) as ApiDocument;
   await customElements.whenDefined('rapi-doc');
   await document.querySelector<Viewer>('rapi-doc')?.loadSpec({
-    ...withTutorialFirst(openapi),
+    ...(showsAll ? withFoldedTags(openapi) : withStepsAsTags(openapi)),
     servers: [{ url: location.origin }],
   });
 }

@@ -10,40 +10,39 @@ type PathItem = Record<string, Operation>;
 
 /** The parts of the OpenAPI document that the menu is built from. */
 export interface ApiDocument {
-  info: { 'x-tutorial': { title: string; operations: string[] }[] };
+  info: { 'x-steps'?: { title: string; operations: string[] }[] };
   paths: Record<string, PathItem>;
-  tags: { name: string; 'x-tag-expanded'?: boolean }[];
-  'x-tagGroups': { name: string; tags: string[] }[];
+  tags?: { name: string; 'x-tag-expanded'?: boolean }[];
+  'x-tagGroups'?: { name: string; tags: string[] }[];
 }
 
-/** Returns a copy whose menu starts with the tutorial's steps. Their operations also stay in their usual groups. */
-export function withTutorialFirst(original: ApiDocument): ApiDocument {
-  const paths = structuredClone(original.paths);
-  const routes = Object.entries(paths).flatMap(([path, item]) =>
-    Object.values(item).map((operation) => ({ path, item, operation })),
+/** Returns a copy of the election API whose menu has the steps of an election. */
+export function withStepsAsTags(original: ApiDocument): ApiDocument {
+  const routes = Object.entries(original.paths).flatMap(([path, item]) =>
+    Object.entries(item).map(([method, operation]) => ({ path, method, operation })),
   );
 
-  const stepNames: string[] = [];
-  const tutorialPaths: Record<string, PathItem> = {};
-  for (const [index, step] of original.info['x-tutorial'].entries()) {
+  const names: string[] = [];
+  const paths: Record<string, PathItem> = {};
+  for (const [index, step] of (original.info['x-steps'] ?? []).entries()) {
     const name = `${String(index + 1)}. ${step.title}`;
-    stepNames.push(name);
+    names.push(name);
 
     for (const id of step.operations) {
       const route = routes.find(({ operation }) => operation.operationId === id);
-      if (!route) continue;
-
-      route.operation.tags.push(name);
-      tutorialPaths[route.path] = route.item;
+      if (route) paths[route.path] = { ...paths[route.path], [route.method]: { ...route.operation, tags: [name] } };
     }
   }
 
-  // With hundreds of operations unfolded, nobody would see the other groups.
-  const foldedTags = original.tags.map((tag) => ({ ...tag, 'x-tag-expanded': false }));
   return {
     ...original,
-    paths: { ...tutorialPaths, ...paths },
-    tags: [...stepNames.map((name) => ({ name })), ...foldedTags],
-    'x-tagGroups': [{ name: 'Hold an election', tags: stepNames }, ...original['x-tagGroups']],
+    paths,
+    tags: names.map((name) => ({ name })),
+    'x-tagGroups': [{ name: 'Hold an election', tags: names }],
   };
+}
+
+/** With hundreds of operations unfolded, nobody would see the groups. */
+export function withFoldedTags(original: ApiDocument): ApiDocument {
+  return { ...original, tags: (original.tags ?? []).map((tag) => ({ ...tag, 'x-tag-expanded': false })) };
 }

@@ -28,7 +28,7 @@ type SuccessBody<Operation> = Operation extends { responses: infer Responses }
   : unknown;
 
 /**
- * The body of a successful response. It is `unknown` if `openapi.yaml` has no such path or method, so code that reads
+ * The body of a successful response. It is `unknown` if the API has no such path or method, so code that reads
  * it does not compile.
  */
 export type ResponseBody<Path extends string, Method extends string = 'GET'> = Path extends unknown

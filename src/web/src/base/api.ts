@@ -159,7 +159,7 @@ interface FetchJson {
   <Path extends string>(path: Path, ask?: Ask): Promise<ResponseBody<Path>>;
 }
 
-/** The same function as `json`, but the path and the method decide the type of the response, from `openapi.yaml`. New code uses this one. */
+/** The same function as `json`, but the path and the method decide the type of the response, from the API description. New code uses this one. */
 export const fetchJson: FetchJson = json;
 
 /** A text, or the exact bytes of a document. */

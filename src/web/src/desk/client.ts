@@ -1,5 +1,5 @@
 /**
- * The staff API client, typed from `openapi.yaml`. Errors are thrown as `Refused`, with the server's message in the
+ * The staff API client, typed from `all-operations.yaml`. Errors are thrown as `Refused`, with the server's message in the
  * page's language. If the session has expired, a request waits until the user signs in again.
  */
 import createClient from 'openapi-fetch';

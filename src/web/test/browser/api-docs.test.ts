@@ -3,7 +3,7 @@ import type { ApiDocument } from '../../src/api-docs/menu.ts';
 import { expect, test } from './fixtures.ts';
 import { open, shoot } from './site.ts';
 
-test('/api/docs starts with the tutorial and runs an operation without external requests or CSP violations', async ({
+test('/api/docs opens on the election API, leads to all operations, and runs one without external requests or CSP violations', async ({
   browser,
   program,
 }) => {
@@ -13,15 +13,16 @@ test('/api/docs starts with the tutorial and runs an operation without external 
     locale: 'en',
   });
   const menu = page.locator('rapi-doc nav');
-  await menu.getByText('Register owners', { exact: true }).waitFor();
+  await menu.getByText('2. Owners', { exact: true }).waitFor();
   await shoot(page, 'api-docs');
 
   const { info, paths } = (await (await fetch(`${program.url}/api/election.json`)).json()) as ApiDocument;
   const operations = Object.values(paths).flatMap((item) => Object.values(item));
-  const tutorial = info['x-tutorial'].flatMap((step) => step.operations);
+  const ids = info['x-steps']?.flatMap((step) => step.operations) ?? [];
   const entries = await menu.locator('.nav-bar-path').allTextContents();
-  expect(tutorial).toContain('voting_cast_ballot');
-  for (const [position, id] of tutorial.entries()) {
+  expect(entries).toHaveLength(operations.length);
+  expect(ids).toHaveLength(operations.length);
+  for (const [position, id] of ids.entries()) {
     expect(entries[position]).toContain(operations.find(({ operationId }) => operationId === id)?.summary);
   }
 
@@ -29,13 +30,13 @@ test('/api/docs starts with the tutorial and runs an operation without external 
   await page.getByRole('link', { name: 'ballot format' }).waitFor();
   await shoot(page, 'api-docs-ballot');
 
-  await menu.getByText('Self-registration', { exact: true }).click();
   await menu.locator('.nav-bar-path', { hasText: 'Register as an owner.' }).click();
   await page.getByText('The legal basis:').first().waitFor();
   await shoot(page, 'api-docs-operation');
 
   // The staff console's session cookie belongs to the same origin.
   await context.addCookies([{ name: 'session', value: 'of-the-desk', url: program.url }]);
+  await page.getByRole('link', { name: 'All operations' }).click();
   await menu.getByText('Public log', { exact: true }).click();
   await menu.locator('.nav-bar-path', { hasText: 'Get the public keys for checking tokens.' }).click();
   const [answer] = await Promise.all([

@@ -11,12 +11,12 @@ use utoipa::openapi::{
 };
 
 use super::examples::Examples;
-use super::{election, find_parameter, operation_id, parameters};
+use super::{error_codes, find_parameter, operation_id, parameters};
 use crate::http::problem_hints::find_hint;
 use crate::http::problem_types::{MESSAGES, Message};
 
 /// The name of the response for every status that an operation does not list.
-const OTHER_ERROR: &str = "OtherError";
+pub(super) const OTHER_ERROR: &str = "OtherError";
 
 /// A response in `components/responses`.
 struct CommonError {
@@ -101,6 +101,11 @@ const COMMON_ERRORS: [CommonError; 10] = [
     },
 ];
 
+/// The status and description of each common error.
+pub(super) fn list_common() -> impl Iterator<Item = (u16, &'static str)> {
+    COMMON_ERRORS.iter().map(|error| (error.status, error.description))
+}
+
 fn has_parameter_in(operation: &Operation, location: &ParameterIn) -> bool {
     parameters(operation).any(|parameter| parameter.parameter_in == *location)
 }
@@ -164,7 +169,7 @@ pub(super) fn declare(operation: &mut Operation) -> Result<(), String> {
 /// A Markdown list item for each of the operation's own error codes, by status.
 fn describe_own_errors(id: &str) -> Result<BTreeMap<u16, Vec<String>>, String> {
     let mut lines_by_status: BTreeMap<u16, Vec<String>> = BTreeMap::new();
-    for code in election::error_codes(id) {
+    for code in error_codes::find(id).unwrap_or_default() {
         let Message { status, title: [_, title], sample_detail } = MESSAGES
             .get(code)
             .and_then(|messages| messages.first())

@@ -3,16 +3,18 @@
 mod arguments;
 mod credentials;
 mod election;
+mod error_codes;
 mod errors;
 mod examples;
+mod layout;
 mod names;
 mod specifications;
 mod subset;
 mod tags;
 
 use actix_web::http::Method;
+use serde::Serialize;
 use utoipa::OpenApi;
-use utoipa::openapi::extensions::Extensions;
 use utoipa::openapi::path::{Operation, Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
 use utoipa::openapi::{
@@ -21,7 +23,9 @@ use utoipa::openapi::{
 };
 
 pub use self::arguments::{Argument, Inputs};
+pub(super) use self::election::includes as is_election_operation;
 use self::examples::Examples;
+pub use self::layout::to_readable_yaml;
 pub use self::specifications::SPECIFICATIONS;
 pub use self::subset::keep_one_election;
 use crate::http::access::Policy;
@@ -33,18 +37,15 @@ use crate::render::workbook::XLSX_MEDIA_TYPE;
     info(
         title = "Yepiao 业票",
         description = "Verifiable voting for homeowners' assemblies.\n\nA community (小区) is a \
-                       residential development, and a poll is one vote of its owners.\n\nTo hold \
-                       an election, register the owners, collect self-nominations, publish the \
-                       candidates, give each voter a QR ballot link, cast the ballots, and \
-                       verify the signed tally. [election.yaml](/api/election.yaml) has only the \
-                       operations that one election needs, and [openapi.yaml](/api/openapi.yaml) \
-                       has all of them.\n\nTimes are RFC 3339 in UTC, IDs are opaque strings, \
-                       and [errors](/problems) follow RFC 9457. Lists come in pages: send `next` \
-                       as `cursor` to get the next page. Send the ETag of an object in If-Match \
-                       to change it.\n\nMalformed HTTP is answered without a body, and the \
-                       connection closes: 400 (a control character in a header, an invalid \
-                       request line), 408 (headers that are not complete within 15 seconds) or \
-                       431 (headers above 128 KiB or 96 fields).",
+                       residential development, and a poll is one vote of its owners.\n\nThis is \
+                       the full description. To hold an election, start with the much shorter \
+                       [election API](/api/docs), which uses the same names.\n\nTimes are RFC \
+                       3339 in UTC, IDs are opaque strings, and [errors](/problems) follow RFC \
+                       9457. Lists come in pages: send `next` as `cursor` to get the next page. \
+                       Send the ETag of an object in If-Match to change it.\n\nMalformed HTTP is \
+                       answered without a body, and the connection closes: 400 (a control \
+                       character in a header, an invalid request line), 408 (headers that are not \
+                       complete within 15 seconds) or 431 (headers above 128 KiB or 96 fields).",
     ),
     components(schemas(ProblemBody, FieldProblem))
 )]
@@ -62,12 +63,9 @@ pub fn base() -> Document {
     );
     document.info.contact = None;
 
-    // This is not next to `x-tagGroups`, because utoipa writes extensions in a random order.
-    document.info.extensions =
-        Some(Extensions::from_iter([("x-tutorial", election::tutorial_steps())]));
     // Each installation has its own address, so the URL is relative to the document's.
     document.servers = Some(vec![Server::new("/")]);
-    tags::set_tags(&mut document, |_| true);
+    tags::set_tags(&mut document);
     document
 }
 
@@ -79,8 +77,8 @@ pub fn to_yaml(document: &Document) -> Result<String, String> {
 }
 
 /// Writes a document as JSON.
-pub fn to_json(document: &Document) -> Result<String, String> {
-    document.to_json().map_err(|error| error.to_string())
+pub fn to_json(document: &impl Serialize) -> Result<String, String> {
+    serde_json::to_string(document).map_err(|error| error.to_string())
 }
 
 /// A path's operation for each method that the API uses.

@@ -177,22 +177,20 @@ const GROUPS: [(&str, &[Tag]); 11] = [
     ]),
 ];
 
-/// Sets the document's tags to those that `is_used` selects. OpenAPI 3.1 has no titles or groups of
-/// tags, so these go into the two extensions that most viewers read.
-pub(super) fn set_tags(document: &mut OpenApi, is_used: impl Fn(&str) -> bool) {
+/// OpenAPI 3.1 has no titles or groups of tags, so these go into the two extensions that most
+/// viewers read.
+pub(super) fn set_tags(document: &mut OpenApi) {
     let mut tags = Vec::new();
     let mut groups = Vec::new();
     for (group_title, members) in GROUPS {
         let mut names = Vec::new();
-        for &(name, title, description) in members.iter().filter(|(name, ..)| is_used(name)) {
+        for &(name, title, description) in members {
             let title = Extensions::from_iter([("x-displayName", title)]);
             let tag = TagBuilder::new().name(name).description(Some(description));
             tags.push(tag.extensions(Some(title)).build());
             names.push(name);
         }
-        if !names.is_empty() {
-            groups.push(json!({ "name": group_title, "tags": names }));
-        }
+        groups.push(json!({ "name": group_title, "tags": names }));
     }
 
     document.tags = Some(tags);
