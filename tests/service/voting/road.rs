@@ -157,6 +157,9 @@ fn publish_candidates<'s>(server: &'s Server, poll: &Announced<'_>) -> [Person<'
 
 fn make_key(server: &Server, poll: &Announced<'_>, team: [&Person<'_>; 3]) -> Vec<Program> {
     let told = Directions::from_road(poll, "candidates_published");
+    told.follow("POST", &format!("/api/v1/public/communities/{}/claims", poll.community));
+    told.follow("POST", &format!("/api/v1/communities/{}/claims/ID/confirm", poll.community));
+
     let path = format!("{}/team/trustee-link", poll.path);
     let join = |(number, person): (usize, &Person<'_>)| {
         let link = person.request("POST", told.follow("POST", &path)).send().ok(201);

@@ -7,12 +7,14 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::language::Text;
+use yepiao_flows::voting::check_offer;
 use yepiao_flows::voting::opening::{self, trustees};
 use yepiao_flows::voting::polls::Poll;
 use yepiao_flows::voting::team;
 use yepiao_flows::voting::timeline::{PhaseProgress, UpcomingStep};
 use yepiao_flows::{Context, Refusal, Result};
 use yepiao_server::views::polls::BilingualText;
+use yepiao_store::voting::poll_step::StepAction;
 
 /// A call that the poll needs.
 #[derive(Serialize, ToSchema)]
@@ -61,6 +63,12 @@ pub(super) fn list_calls(
 ) -> Result<Vec<NextCall>> {
     let is_missing = |refusal| next.is_some_and(|next| next.missing.contains(&refusal));
     let mut calls: Vec<Template> = Vec::new();
+    // Owners can register at any time, but it is quickest before the clock starts.
+    let awaits_announcement = next.is_some_and(|next| next.action == StepAction::Announce);
+    if awaits_announcement && check_offer::takes_photos(ctx, &poll.row.community_id)? {
+        calls.extend(templates::REGISTER);
+    }
+
     match poll.phase() {
         Phase::Draft => {
             calls.extend(is_missing(Refusal::NoRoll).then_some(templates::IMPORT_ROWS));

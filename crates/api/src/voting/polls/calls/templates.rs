@@ -15,6 +15,29 @@ pub(super) const PUBLISH_ROLL: Template = Template(Chair, "POST", "…/publish-r
     "公示名册。`roll_version` 见 `next.roll_version`。",
     "Publish the roll. Take `roll_version` from `next.roll_version`.",
 ]);
+pub(super) const REGISTER: [Template; 5] = [
+    Template(Owner, "POST", "/public/communities/{community}/claims", [
+        "要用手机投票的业主先登记，`way` 填 `photo`，并保存返回的 `key`。",
+        "Each owner who will vote by phone registers with `way` set to `photo`, and keeps the `key`.",
+    ]),
+    Template(Owner, "PUT", "/public/claims/{number}/photo", [
+        "上传证件和手写 `code` 的照片。`key` 放在 Yepiao-Secret 请求头里，并加上参数 consent=true。",
+        "Send a photo of the ID card and the handwritten `code`, with the `key` in the \
+         Yepiao-Secret header and consent=true in the query.",
+    ]),
+    Template(Staff, "GET", "/communities/{community}/claims", [
+        "列出登记。",
+        "List the registrations.",
+    ]),
+    Template(Staff, "POST", "/communities/{community}/claims/{claim}/look", [
+        "查看登记及其 ETag。",
+        "Read a registration and its ETag.",
+    ]),
+    Template(Staff, "POST", "/communities/{community}/claims/{claim}/confirm", [
+        "不经手通知单的成员核对照片，再提交 {}。",
+        "A member who does not handle the slips checks the photo, and sends an empty object.",
+    ]),
+];
 pub(super) const NOMINATE: Template = Template(Owner, "POST", "/public/polls/{poll}/nominations/forms", [
     "每位参选人提交报名表，不需要短信。",
     "Each candidate submits a form. This needs no SMS.",
@@ -120,6 +143,11 @@ pub(super) const VOTE_ONLINE: &[Template] = &[
     Template(Owner, "POST", "/public/polls/{poll}/cast-sessions", [
         "证明持有资格码，得到 `pairing`。",
         "Prove that you hold the credential, and get a `pairing`.",
+    ]),
+    Template(Owner, "POST", "/public/polls/{poll}/cast-sessions/check", [
+        "登记已通过的业主把 `key` 放在 `passes` 里，得到 `access_token`，跳过下面三步。",
+        "An owner whose registration is approved sends its `key` in `passes`, gets an \
+         `access_token` and skips the next three calls.",
     ]),
     Template(Staff, "POST", "…/attestations/look", [
         "没有经手通知单的计票人，用 `serial` 和 `pairing` 查出姓名，与证件核对。",
