@@ -89,6 +89,7 @@ mod tests {
             ("candidate_orders.rule", words::<crate::voting::candidate_order::OrderRule>(&[])),
             ("cast_sessions.level", words(&derived_levels)),
             ("claims.basis", words::<crate::owners::claim::Basis>(&[])),
+            ("claims.late_rejection", words::<crate::owners::claim::RejectionReason>(&[])),
             ("claims.reason", words::<crate::owners::claim::RejectionReason>(&[])),
             ("claims.state", words::<crate::owners::claim::ClaimStatus>(&[])),
             ("claims.way", words::<crate::owners::enrolment::Way>(&[])),
