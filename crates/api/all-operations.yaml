@@ -6,7 +6,7 @@ info:
 
     A community (小区) is a residential development, and a poll is one vote of its owners.
 
-    To hold an election, register the owners, collect self-nominations, publish the candidates, give each voter a QR ballot link, cast the ballots, and verify the signed tally. [election.yaml](/api/election.yaml) has only the operations that one election needs, and [openapi.yaml](/api/openapi.yaml) has all of them.
+    This is the full description. To hold an election, start with the much shorter [election API](/api/docs), which uses the same names.
 
     Times are RFC 3339 in UTC, IDs are opaque strings, and [errors](/problems) follow RFC 9457. Lists come in pages: send `next` as `cursor` to get the next page. Send the ETag of an object in If-Match to change it.
 
@@ -15,39 +15,6 @@ info:
     name: Apache-2.0
     identifier: Apache-2.0
   version: 0.8.0-dev
-  x-tutorial:
-  - operations:
-    - communities_list
-    - imports_begin_with_rows
-    - imports_accept
-    title: Register the owners
-  - operations:
-    - polls_begin
-    - nominations_ask
-    - nominations_nominate
-    title: Collect self-nominations
-  - operations:
-    - nominations_review
-    - nominations_publish
-    title: Publish the candidates
-  - operations:
-    - slips_print
-    - slips_code
-    title: Get a QR ballot link
-  - operations:
-    - public_file
-    - voting_ask_challenge
-    - voting_begin
-    - voting_send_code
-    - voting_confirm
-    - voting_cast_ballot
-    title: Cast a ballot
-  - operations:
-    - counting_outcome
-    - counting_certificate
-    - counting_keys
-    - counting_record
-    title: Verify the signed tally
 servers:
 - url: /
 paths:
@@ -163,8 +130,10 @@ paths:
                           type: string
                           description: IANA name of the time zone.
                         unsupported_place:
-                          $ref: "#/components/schemas/UnsupportedPlace"
-                          description: The community's place, if Yepiao has no rule set for it.
+                          type: string
+                          description: |-
+                            The community's place, if Yepiao had no rule set for it when it was chosen. If it has one
+                            now, change `rules` to it.
                         wipe_at:
                           $ref: "#/components/schemas/DateTime"
                           description: When the rehearsal will be deleted.
@@ -174,10 +143,10 @@ paths:
                     description: "`cursor` for the next page; missing on the last page."
               example:
                 items:
-                - address: 青竹路1号
-                  created_at: "2026-06-01T01:00:24.218Z"
-                  id: 019e80b2-391a-7309-9988-c1af6321f646
-                  name: 青竹园小区
+                - address: 湖光路1号
+                  created_at: "2026-07-16T01:00:50.533Z"
+                  id: 019f6870-cbe5-7df8-bc87-e12567ae16f4
+                  name: 湖光小区
                   rules: national
                   time_zone: Asia/Shanghai
         "400":
@@ -217,10 +186,10 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AboutCommunity"
+              $ref: "#/components/schemas/CommunityInput"
             example:
-              address: 青竹路1号
-              name: 青竹园小区
+              address: 湖光路1号
+              name: 湖光小区
               rules: national
         required: true
       responses:
@@ -238,10 +207,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Community"
               example:
-                address: 青竹路1号
-                created_at: "2026-06-01T01:00:24.218Z"
-                id: 019e80b2-391a-7309-9988-c1af6321f646
-                name: 青竹园小区
+                address: 湖光路1号
+                created_at: "2026-07-16T01:00:50.533Z"
+                id: 019f6870-cbe5-7df8-bc87-e12567ae16f4
+                name: 湖光小区
                 rules: national
                 time_zone: Asia/Shanghai
         "400":
@@ -326,7 +295,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AboutCommunity"
+              $ref: "#/components/schemas/CommunityInput"
         required: true
       responses:
         "200":
@@ -1416,14 +1385,14 @@ paths:
               example:
                 items:
                 - basis: certificate
-                  created_at: "2026-06-01T01:00:24.846Z"
-                  id: 019e80b2-3b8e-7915-bfbc-46f57ccd250f
+                  created_at: "2026-07-16T01:00:51.903Z"
+                  id: 019f6870-d13f-7988-8ae4-5f88ceba6c48
                   is_phone_change: false
-                  number: KGPEJJA2
+                  number: 8CMG74J9
                   state: open
                   unit:
                     building: "1"
-                    room: "402"
+                    room: "101"
                     stair: "1"
                   version: 2
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
@@ -1440,6 +1409,65 @@ paths:
           $ref: "#/components/responses/NotFound"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/claims/{claim}":
+    get:
+      tags:
+      - claims
+      summary: Get a registration without personal data.
+      description: |-
+        This is not logged. To review it, call `POST …/look` and decide with that response's `ETag`, so
+        that the decision fails if the owner changes anything that the reviewer has seen.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
+      operationId: claims_get
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: claim
+        in: path
+        description: The claim's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The registration
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Claim"
+              example:
+                basis: certificate
+                created_at: "2026-07-16T01:00:51.903Z"
+                id: 019f6870-d13f-7988-8ae4-5f88ceba6c48
+                is_phone_change: false
+                number: 8CMG74J9
+                state: open
+                unit:
+                  building: "1"
+                  room: "101"
+                  stair: "1"
+                version: 2
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -1490,11 +1518,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Confirmation"
-            example:
-              answer: 已登记。
-              base: 019e80b2-3b6e-704c-9152-ca7af479bd85
-              becomes: replaces
-              id_number: "990104196009010262"
+            example: {}
         required: true
       responses:
         "200":
@@ -1509,16 +1533,16 @@ paths:
                 $ref: "#/components/schemas/Claim"
               example:
                 basis: certificate
-                created_at: "2026-06-01T01:00:24.846Z"
-                decided_at: "2026-06-01T01:00:24.923Z"
-                id: 019e80b2-3b8e-7915-bfbc-46f57ccd250f
+                created_at: "2026-07-16T01:00:51.903Z"
+                decided_at: "2026-07-16T01:00:52.405Z"
+                id: 019f6870-d13f-7988-8ae4-5f88ceba6c48
                 is_phone_change: false
-                number: KGPEJJA2
-                roll: 019e80b2-3bdb-7e06-8754-219a561f067a
+                number: 8CMG74J9
+                roll: 019f6870-cea6-7da3-9aa2-491b8add7da5
                 state: confirmed
                 unit:
                   building: "1"
-                  room: "402"
+                  room: "101"
                   stair: "1"
                 version: 3
         "400":
@@ -1528,7 +1552,7 @@ paths:
         "403":
           description: |-
             - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
-            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague. Let a colleague do the check. Whoever froze the voters, with `POST …/polls/{poll}/voters` or `POST …/polls/{poll}/opening`, issued the slips. Appoint tellers with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`chair_prints_slips`](/problems/chair_prints_slips): The chair prints the slips, so owners whom the chair approves could not vote. Ask a member or a supervisor
             - [`reviewer_barred`](/problems/reviewer_barred): You have a conflict of interest in this poll, so you cannot approve owners. Ask a colleague
           headers:
@@ -1617,7 +1641,18 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
-          $ref: "#/components/responses/Forbidden"
+          description: |-
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
+            - [`reviewer_barred`](/problems/reviewer_barred): You have a conflict of interest in this poll, so you cannot approve owners. Ask a colleague
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
         "429":
@@ -1668,39 +1703,48 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/LookedAt"
+                $ref: "#/components/schemas/ClaimDetails"
               example:
-                area_centi_m2: 8900
-                base: 019e80b2-3b6e-704c-9152-ca7af479bd85
+                area_centi_m2: 7050
+                base: 019f6870-cea6-7da3-9aa2-491b8add7da5
                 can_undo: false
                 claim:
                   basis: certificate
-                  created_at: "2026-06-01T01:00:24.846Z"
-                  id: 019e80b2-3b8e-7915-bfbc-46f57ccd250f
+                  created_at: "2026-07-16T01:00:51.903Z"
+                  id: 019f6870-d13f-7988-8ae4-5f88ceba6c48
                   is_phone_change: false
-                  number: KGPEJJA2
+                  number: 8CMG74J9
                   state: open
                   unit:
                     building: "1"
-                    room: "402"
+                    room: "101"
                     stair: "1"
                   version: 2
                 claimant:
-                  name: 赵小明
-                  phone: "19900000008"
-                files:
-                - bytes: 629
-                  created_at: "2026-06-01T01:00:24.872Z"
-                  digest: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
-                  id: 019e80b2-3ba8-778f-878b-b96634f11972
-                  media: image/jpeg
-                is_name_on_roll: false
+                  name: 丁文华
+                  phone: ""
+                enrolment:
+                  checks: []
+                  code: "836570"
+                  is_photo_enough: true
+                  is_repeat: false
+                  live_approvals: 0
+                  photo:
+                    bytes: 629
+                    created_at: "2026-07-16T01:00:51.962Z"
+                    digest: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
+                    id: 019f6870-d17a-761d-9459-223450e38e06
+                    media: image/jpeg
+                  stage: in_review
+                  way: photo
+                files: []
+                is_name_on_roll: true
                 is_owner_unknown: false
                 is_phone_proven: false
                 on_roll:
                 - certificate: ""
-                  last_four: "0286"
-                  name: 高德福
+                  last_four: "0120"
+                  name: 丁文华
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -1761,6 +1805,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Rejection"
+            example:
+              answer: 照片看不清，请重新登记。
+              reason: unreadable
         required: true
       responses:
         "200":
@@ -1773,14 +1820,50 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Claim"
+              example:
+                basis: certificate
+                created_at: "2026-07-16T01:00:52.528Z"
+                decided_at: "2026-07-16T01:00:52.719Z"
+                id: 019f6870-d3b0-7823-a319-952f34845e0e
+                is_phone_change: false
+                number: YSA3AQMK
+                reason: unreadable
+                state: rejected
+                unit:
+                  building: "1"
+                  room: "102"
+                  stair: "1"
+                version: 3
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
-          $ref: "#/components/responses/Forbidden"
+          description: |-
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
+            - [`reviewer_barred`](/problems/reviewer_barred): You have a conflict of interest in this poll, so you cannot approve owners. Ask a colleague
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: "- [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/PreconditionFailed"
         "413":
@@ -2440,9 +2523,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Link"
               example:
-                expires_at: "2026-06-08T01:00:24.276Z"
-                id: 019e80b2-3954-7f01-87ed-b508b9aa3e45
-                link: http://127.0.0.1:40789/invite#sDyN6YUuhrMPWxgAtsUd4oxoUZA2CceF_Fl5nNXUf9A
+                expires_at: "2026-07-23T01:00:50.568Z"
+                id: 019f6870-cc08-718e-85a8-47c13e6ca621
+                link: http://localhost:8080/invite#hTHC3X8No6ybg35ZMWvRSGgBi56ekVCmHkVR4m-EV5s
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -5743,15 +5826,14 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AboutPoll"
+              $ref: "#/components/schemas/PollInput"
             example:
               items:
-              - alternates: 0
-                scope: whole
+              - scope: whole
                 seats: 5
                 title: 选举业主委员会委员
                 type: committee
-              title: 青竹园小区第一次业主大会会议
+              title: 第一次业主大会会议
         required: true
       responses:
         "201":
@@ -5768,10 +5850,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-391a-7309-9988-c1af6321f646
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:24.956Z"
-                id: a5FvgLrp5JchHM9mUa6R4c
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
                 items:
                 - alternates: 0
                   candidates: []
@@ -5783,10 +5865,11 @@ paths:
                   vote: up_to_seats
                 late: []
                 overrides: []
+                participation_visible: true
                 periods: []
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
                 state: draft
@@ -5795,7 +5878,7 @@ paths:
                   zh: 草案
                 struck: []
                 text: ""
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
                 version: 1
                 warnings: []
         "400":
@@ -5862,10 +5945,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-391a-7309-9988-c1af6321f646
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:24.956Z"
-                id: a5FvgLrp5JchHM9mUa6R4c
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
                 items:
                 - alternates: 0
                   candidates: []
@@ -5877,10 +5960,11 @@ paths:
                   vote: up_to_seats
                 late: []
                 overrides: []
+                participation_visible: true
                 periods: []
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
                 state: draft
@@ -5889,7 +5973,7 @@ paths:
                   zh: 草案
                 struck: []
                 text: ""
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
                 version: 1
                 warnings: []
         "401":
@@ -5936,7 +6020,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AboutPoll"
+              $ref: "#/components/schemas/PollInput"
         required: true
       responses:
         "200":
@@ -6018,8 +6102,11 @@ paths:
             schema:
               $ref: "#/components/schemas/Announcement"
             example:
-              closes: "2026-07-16T01:00:29Z"
-              opens: "2026-07-08T01:00:29Z"
+              closes: "2026-07-25T01:00:55Z"
+              opens: "2026-07-17T01:00:55Z"
+              override_reasons:
+                candidates: 试用，结果不作数。
+                notice: 试用，结果不作数。
         required: true
       responses:
         "200":
@@ -6034,57 +6121,20 @@ paths:
                 $ref: "#/components/schemas/Poll"
               example:
                 candidates:
-                  digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:00:28.872Z"
-                community: 019e80b2-391a-7309-9988-c1af6321f646
+                  digest: 3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f
+                  published_at: "2026-07-16T01:00:54.875Z"
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:24.956Z"
-                id: a5FvgLrp5JchHM9mUa6R4c
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
                 items:
                 - alternates: 0
                   candidates:
                   - age_band: 60-69
                     building: 1栋
                     name: 丁文华
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 王秀兰
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 叶建国
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 刘桂英
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 李志强
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 赵小明
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
                   scope: whole
                   seats: 5
                   text: ""
@@ -6093,55 +6143,33 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:00:29.467Z"
-                  closes: "2026-07-16T01:00:29Z"
-                  opens: "2026-07-08T01:00:29Z"
-                  package: e95a35ed0de01007405112616d9ca2d95f7ba837f9a4ea001367a0e642c31f49
-                overrides: []
+                  announced_at: "2026-07-16T01:00:55.091Z"
+                  closes: "2026-07-25T01:00:55Z"
+                  opens: "2026-07-17T01:00:55Z"
+                  package: 8d0b46cbdbe62498e1a6cb26e55969437672eadc161fd9c85f6ef2dbff934838
+                overrides:
+                - at: "2026-07-16T01:00:52.806Z"
+                  due: "2026-07-23T16:00:00Z"
+                  period: roll
+                  reason: 试用，结果不作数。
+                participation_visible: true
                 periods:
-                - began: "2026-06-01T01:00:25.204Z"
-                  ends: "2026-06-08T16:00:00Z"
+                - began: "2026-07-16T01:00:51.449Z"
+                  ends: "2026-07-23T16:00:00Z"
                   lacks_photos: false
-                  last_day: "2026-06-08"
+                  last_day: "2026-07-23"
                   name:
                     en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:00:29.239Z"
-                  ends: "2026-06-18T16:00:00Z"
-                  lacks_photos: false
-                  last_day: "2026-06-18"
-                  name:
-                    en: the candidate display period
-                    zh: 候选人公示期
-                  period: candidates
-                  waits_for_notice: false
-                - began: "2026-06-21T01:00:29.467Z"
-                  ends: "2026-07-06T16:00:00Z"
-                  lacks_photos: true
-                  last_day: "2026-07-06"
-                  name:
-                    en: the meeting notice period
-                    zh: 会议公告期
-                  period: notice
-                  waits_for_notice: false
-                - began: "2026-07-08T01:00:29Z"
-                  ends: "2026-07-16T01:00:29Z"
-                  lacks_photos: false
-                  last_day: "2026-07-16"
-                  name:
-                    en: the voting period
-                    zh: 投票期
-                  period: vote_window
-                  waits_for_notice: false
                 roll:
-                  digest: 5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343
-                  masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:25.011Z"
+                  digest: d44da4da4c4aee57cc374c8d8856af4fb69f66ef3910e9ada86f0788c7436d60
+                  masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
+                  published_at: "2026-07-16T01:00:51.449Z"
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
                 state: announced
@@ -6150,7 +6178,7 @@ paths:
                   zh: 会议公告
                 struck: []
                 text: ""
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
                 version: 5
                 warnings: []
         "400":
@@ -6187,7 +6215,7 @@ paths:
             - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
-            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `PUT …/notices/{notice}`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in the `override_reasons` of the next step, such as `POST …/open`.
             - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
@@ -6275,8 +6303,8 @@ paths:
             schema:
               $ref: "#/components/schemas/Attestation"
             example:
-              pairing: "2136"
-              serial: DYEX-80A3
+              pairing: "8766"
+              serial: 6QWR-5Z81
         required: true
       responses:
         "204":
@@ -6290,7 +6318,7 @@ paths:
             - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
-            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague. Let a colleague do the check. Whoever froze the voters, with `POST …/polls/{poll}/voters` or `POST …/polls/{poll}/opening`, issued the slips. Appoint tellers with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`witness_password_reset`](/problems/witness_password_reset): You cannot check this owner's identity, because your account is connected by a password reset to someone who handled their slip. Ask a colleague. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
             - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
           headers:
@@ -6398,8 +6426,8 @@ paths:
             schema:
               $ref: "#/components/schemas/Attestation"
             example:
-              pairing: "2136"
-              serial: DYEX-80A3
+              pairing: "8766"
+              serial: 6QWR-5Z81
         required: true
       responses:
         "200":
@@ -6411,11 +6439,11 @@ paths:
               example:
                 is_developer: false
                 names:
-                - 丁文华
+                - 叶建国
                 unit:
                   building: "1"
-                  room: "101"
-                  stair: ""
+                  room: "201"
+                  stair: "1"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -6425,7 +6453,7 @@ paths:
             - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`) or limited (`token_limited`).
             - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
-            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued theirs or took it to their door. Ask a colleague. Let a colleague do the check. Whoever froze the voters, with `POST …/polls/{poll}/voters` or `POST …/polls/{poll}/opening`, issued the slips. Appoint tellers with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
             - [`witness_password_reset`](/problems/witness_password_reset): You cannot check this owner's identity, because your account is connected by a password reset to someone who handled their slip. Ask a colleague. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
             - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
           headers:
@@ -8463,7 +8491,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Advance"
+              $ref: "#/components/schemas/StepRequest"
         required: true
       responses:
         "200":
@@ -8846,7 +8874,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AboutPoll"
+              $ref: "#/components/schemas/PollInput"
         required: true
       responses:
         "201":
@@ -9004,8 +9032,8 @@ paths:
                           $ref: "#/components/schemas/OwnReview"
                           description: |-
                             Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
-                            nominee or recommended them. Present only in the list of nominations, and only until the
-                            data is erased.
+                            nominee or recommended them. Present only in responses to `GET`, and only until the data is
+                            erased.
                         standing:
                           $ref: "#/components/schemas/NominationStatus"
                         version:
@@ -9029,23 +9057,15 @@ paths:
                     description: The path at which those forms are listed.
               example:
                 items:
-                - created_at: "2026-06-11T01:00:25.934Z"
-                  id: 019eb431-d7ce-7b62-8c42-09310ae9f948
-                  number: V33R8ASQ
+                - created_at: "2026-07-16T01:00:53.358Z"
+                  id: 019f6870-d6ee-7151-ae8f-3799140e6ffe
+                  number: HBMHBW53
                   origin: self_nominated
                   own_review: not_given
-                  standing: accepted
-                  version: 3
-                - created_at: "2026-06-11T01:00:26.544Z"
-                  id: 019eb431-da30-7ffc-896e-8b42720e0ed3
-                  number: D76VEJAQ
-                  origin: self_nominated
-                  own_review: not_given
-                  standing: accepted
-                  version: 3
-                next: WyIwMTllYjQzMS1kYTMwLTdmZmMtODk2ZS04YjQyNzIwZTBlZDMiXQ
-                unchecked_forms: 0
-                unchecked_forms_path: /api/v1/communities/019e80b2-391a-7309-9988-c1af6321f646/polls/a5FvgLrp5JchHM9mUa6R4c/nominations/forms
+                  standing: in_review
+                  version: 1
+                unchecked_forms: 5
+                unchecked_forms_path: /api/v1/communities/019f6870-cbe5-7df8-bc87-e12567ae16f4/polls/e6qsxuRt6FhqaTXmwZsTyj/nominations/forms
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
               schema:
                 type: string
@@ -9249,10 +9269,10 @@ paths:
                     room: "101"
                     stair: "1"
                   nomination:
-                    created_at: "2026-07-16T01:00:39.844Z"
-                    id: 019f6870-a224-74d9-8984-3854fd1513c4
+                    created_at: "2026-07-16T01:00:52.869Z"
+                    id: 019f6870-d505-7b5f-8073-43e4726cffc5
                     name: 丁文华
-                    number: B0W4P5B2
+                    number: 2FPZCFPS
                     origin: self_nominated
                     standing: in_review
                     version: 1
@@ -9271,6 +9291,67 @@ paths:
           $ref: "#/components/responses/NotFound"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}":
+    get:
+      tags:
+      - nominations
+      summary: Get a nomination without personal data.
+      description: |-
+        This is not logged. To review it, call `POST …/look` and decide with that response's `ETag`, so
+        that the review fails if the nominee changes anything that the reviewer has seen.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
+      operationId: nominations_get
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: nomination
+        in: path
+        description: The nomination's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The nomination
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Nomination"
+              example:
+                created_at: "2026-07-16T01:00:52.869Z"
+                id: 019f6870-d505-7b5f-8073-43e4726cffc5
+                number: 2FPZCFPS
+                origin: self_nominated
+                own_review: given
+                standing: accepted
+                version: 3
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -9497,32 +9578,30 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/NominationLookedAt"
+                $ref: "#/components/schemas/NominationDetails"
               example:
+                form_state: ready
                 nomination:
-                  created_at: "2026-06-11T01:00:25.934Z"
-                  id: 019eb431-d7ce-7b62-8c42-09310ae9f948
-                  number: V33R8ASQ
+                  created_at: "2026-07-16T01:00:52.869Z"
+                  id: 019f6870-d505-7b5f-8073-43e4726cffc5
+                  number: 2FPZCFPS
                   origin: self_nominated
                   standing: in_review
                   version: 1
                 nominee:
                   form:
                     address:
-                      building: 1栋
+                      building: "1"
                       room: "101"
                       stair: "1"
                     birth:
-                      month: 5
+                      month: 2
                       year: 1960
-                    education: 大专
                     name: 丁文华
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
+                    plans: 每季度公布账目。
                     pledged: true
-                    political_status: 群众
                     publishable: true
-                    resume: 2016年入住。
+                    resume: 退休会计。
                     sex: female
                     statements:
                       dishonest_or_convicted: false
@@ -9530,11 +9609,10 @@ paths:
                       owes_maintenance_fund: false
                       owes_property_fee: false
                       serves_property_company: false
-                    unit: 1栋-1-101
+                    unit: 1-1-101
                   identified_by: []
-                  identified_by_code: true
-                  is_sent_without_code: false
-                  phone: "19900000001"
+                  identified_by_code: false
+                  is_sent_without_code: true
                   reviews: []
                 offices: []
                 photos: []
@@ -10014,6 +10092,7 @@ paths:
             schema:
               $ref: "#/components/schemas/NewReview"
             example:
+              saw_document: true
               verdict: accept
         required: true
       responses:
@@ -10028,9 +10107,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Nomination"
               example:
-                created_at: "2026-06-11T01:00:25.934Z"
-                id: 019eb431-d7ce-7b62-8c42-09310ae9f948
-                number: V33R8ASQ
+                created_at: "2026-07-16T01:00:52.869Z"
+                id: 019f6870-d505-7b5f-8073-43e4726cffc5
+                number: 2FPZCFPS
                 origin: self_nominated
                 standing: in_review
                 version: 2
@@ -10044,17 +10123,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`.
             - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one
             - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form. The nominee calls `POST …/public/nominations/{number}/consent`, or staff send the signed `form` to `POST …/nominations/{nomination}/identify`.
             - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members. After seeing the nominee's ID, each reviewer sets `saw_document` to true in `POST …/nominations/{nomination}/reviews`.
-            - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
+            - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations. Another member calls `POST …/nominations/{nomination}/reviews`. Invite one with `POST …/team` or `POST …/{community}/invitations`.
             - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
             - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
+            - [`reviews_not_begun`](/problems/reviews_not_begun): Reviews have not begun. The chair starts them when the roll's display period has ended. The chair calls `POST …/open-nomination` first. To do so early, give a public reason in `override_reasons.roll`.
             - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
             - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
-            - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too
-            - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member
+            - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too. Another member calls `POST …/nominations/{nomination}/reviews`. Invite one with `POST …/team` or `POST …/{community}/invitations`.
+            - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member. Another member calls `POST …/nominations/{nomination}/reviews`. Invite one with `POST …/team` or `POST …/{community}/invitations`.
             - [`review_decided`](/problems/review_decided): This review is already complete. To review it again, call `POST …/nominations/{nomination}/reopen`.
             - [`reasons`](/problems/reasons): Give at least one reason for the rejection, with no duplicates
             - [`note`](/problems/note): Add a note explaining what you found
@@ -10321,8 +10401,8 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:00:25.053Z"
-                id: 019e80b2-3c5d-730d-a7ef-a7d0a56d0639
+                created_at: "2026-06-01T01:00:30.146Z"
+                id: 019e80b2-5042-76c6-83af-dfca6982ab46
                 kind: roll
                 missing:
                 - code: part_unfinished
@@ -10334,27 +10414,9 @@ paths:
                 parts:
                 - part: title
                   text: 青竹园小区业主名册公示
-                - part: salutation
-                  text: 全体业主：
-                - part: legal_basis
-                  text: 《业主大会和业主委员会指导规则》第十二条；《最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释》第八条、第九条
-                - part: matter
-                  text: 业主名册（房号、面积、姓名首字）现予公示，用来确定“青竹园小区第一次业主大会会议”中谁有表决权、有多少面积。请在附件里核对自己家的一行；有错的、漏登的，请在公示期内提出。
-                - part: time_window
-                  text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
-                - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:40789 。
-                - part: objections
-                  text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：【请填写】；地点：【请填写】；电话：【请填写】。每一条异议都会答复。
-                - part: annexes
-                  text: 业主名册（公示版，按楼栋分页）
-                - part: signature
-                  text: 青竹园小区业主大会筹备组
-                - part: date
-                  text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: a5FvgLrp5JchHM9mUa6R4c
+                poll: L1fALPo7YbqKBQmeurPbSr
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -10368,7 +10430,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for, and `calls` in `GET …/polls/{poll}/road` lists the calls that it needs.
           headers:
             Yepiao-Request:
               schema:
@@ -10512,22 +10574,6 @@ paths:
                 text: 青竹园小区业主名册公示
               - part: salutation
                 text: 全体业主：
-              - part: legal_basis
-                text: 《业主大会和业主委员会指导规则》第十二条；《最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释》第八条、第九条
-              - part: matter
-                text: 业主名册（房号、面积、姓名首字）现予公示，用来确定“青竹园小区第一次业主大会会议”中谁有表决权、有多少面积。请在附件里核对自己家的一行；有错的、漏登的，请在公示期内提出。
-              - part: time_window
-                text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
-              - part: place_and_way
-                text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:40789 。
-              - part: objections
-                text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
-              - part: annexes
-                text: 业主名册（公示版，按楼栋分页）
-              - part: signature
-                text: 青竹园小区业主大会筹备组
-              - part: date
-                text: 2026年6月1日
               places:
               - 1栋公告栏
               window:
@@ -10547,8 +10593,8 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:00:25.053Z"
-                id: 019e80b2-3c5d-730d-a7ef-a7d0a56d0639
+                created_at: "2026-06-01T01:00:30.146Z"
+                id: 019e80b2-5042-76c6-83af-dfca6982ab46
                 kind: roll
                 missing: []
                 names:
@@ -10556,27 +10602,9 @@ paths:
                 parts:
                 - part: title
                   text: 青竹园小区业主名册公示
-                - part: salutation
-                  text: 全体业主：
-                - part: legal_basis
-                  text: 《业主大会和业主委员会指导规则》第十二条；《最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释》第八条、第九条
-                - part: matter
-                  text: 业主名册（房号、面积、姓名首字）现予公示，用来确定“青竹园小区第一次业主大会会议”中谁有表决权、有多少面积。请在附件里核对自己家的一行；有错的、漏登的，请在公示期内提出。
-                - part: time_window
-                  text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
-                - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:40789 。
-                - part: objections
-                  text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
-                - part: annexes
-                  text: 业主名册（公示版，按楼栋分页）
-                - part: signature
-                  text: 青竹园小区业主大会筹备组
-                - part: date
-                  text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: a5FvgLrp5JchHM9mUa6R4c
+                poll: L1fALPo7YbqKBQmeurPbSr
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -10804,14 +10832,14 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:00:25.053Z"
-                digest: 1e57a139e5145186d50d40101560301b345e759deb6cf4875b57b9dcab027193
-                frozen_at: "2026-06-01T01:00:25.147Z"
+                created_at: "2026-06-01T01:00:30.146Z"
+                digest: c1a4b5743de23e9099ba149647135fd41ba8d7211b83a81d187ecca4450e687b
+                frozen_at: "2026-06-01T01:00:30.249Z"
                 hung:
                   interrupted: []
                   missing:
                   - 1栋公告栏
-                id: 019e80b2-3c5d-730d-a7ef-a7d0a56d0639
+                id: 019e80b2-5042-76c6-83af-dfca6982ab46
                 kind: roll
                 main_place: 1栋公告栏
                 missing: []
@@ -10820,27 +10848,9 @@ paths:
                 parts:
                 - part: title
                   text: 青竹园小区业主名册公示
-                - part: salutation
-                  text: 全体业主：
-                - part: legal_basis
-                  text: 《业主大会和业主委员会指导规则》第十二条；《最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释》第八条、第九条
-                - part: matter
-                  text: 业主名册（房号、面积、姓名首字）现予公示，用来确定“青竹园小区第一次业主大会会议”中谁有表决权、有多少面积。请在附件里核对自己家的一行；有错的、漏登的，请在公示期内提出。
-                - part: time_window
-                  text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
-                - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:40789 。
-                - part: objections
-                  text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
-                - part: annexes
-                  text: 业主名册（公示版，按楼栋分页）
-                - part: signature
-                  text: 青竹园小区业主大会筹备组
-                - part: date
-                  text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: a5FvgLrp5JchHM9mUa6R4c
+                poll: L1fALPo7YbqKBQmeurPbSr
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -11061,12 +11071,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Posting"
               example:
-                at: "2026-06-01T01:00:25.204Z"
-                id: 019e80b2-3d0a-7b93-b099-9f18d3a64a13
+                at: "2026-06-01T01:00:30.298Z"
+                id: 019e80b2-50e3-767e-9509-29cbc3241090
                 photo: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
                 place: 1栋公告栏
-                recorded_at: "2026-06-01T01:00:25.226Z"
-                recorded_by: 019e80b2-399e-7916-bdcf-a4185abce546
+                recorded_at: "2026-06-01T01:00:30.307Z"
+                recorded_by: 019e80b2-4d19-7abb-bbf7-22e724810207
                 seen: hangs
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -11811,11 +11821,10 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Advance"
+              $ref: "#/components/schemas/StepRequest"
             example:
               override_reasons:
                 notice: 试用，结果不作数。
-                vote_window: 试用，结果不作数。
         required: true
       responses:
         "200":
@@ -11831,42 +11840,17 @@ paths:
               example:
                 candidates:
                   digest: 3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f
-                  published_at: "2027-01-05T20:02:34.848Z"
-                community: 01a2e772-3bc0-7802-b0f3-f174f217155f
+                  published_at: "2026-07-16T01:00:54.875Z"
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
                 convener: preparatory_group
-                created_at: "2027-01-05T20:02:33.436Z"
-                id: yeZ6d1oiWrmj6xLm3szp6a
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
                 items:
                 - alternates: 0
                   candidates:
                   - age_band: 60-69
                     building: 1栋
                     name: 丁文华
-                    plans: 每季度公布账目。
-                    resume: 退休会计。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 王秀兰
-                    plans: 每季度公布账目。
-                    resume: 退休会计。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 叶建国
-                    plans: 每季度公布账目。
-                    resume: 退休会计。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 刘桂英
-                    plans: 每季度公布账目。
-                    resume: 退休会计。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 李志强
-                    plans: 每季度公布账目。
-                    resume: 退休会计。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 陈玉梅
                     plans: 每季度公布账目。
                     resume: 退休会计。
                   scope: whole
@@ -11877,83 +11861,42 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2027-01-05T20:02:34.968Z"
-                  closes: "2027-01-05T20:03:44.949Z"
-                  opens: "2027-01-05T20:02:44.949Z"
-                  package: 23157559a51636f71edeb234f5c421e035b6baeaa09fffa421d58e2bd5c78dfb
+                  announced_at: "2026-07-16T01:00:55.091Z"
+                  closes: "2026-07-25T01:00:55Z"
+                  opens: "2026-07-17T01:00:55Z"
+                  package: 8d0b46cbdbe62498e1a6cb26e55969437672eadc161fd9c85f6ef2dbff934838
                 overrides:
-                - at: "2027-01-05T20:02:33.863Z"
-                  due: "2027-01-13T16:00:00Z"
+                - at: "2026-07-16T01:00:52.806Z"
+                  due: "2026-07-23T16:00:00Z"
                   period: roll
                   reason: 试用，结果不作数。
-                - at: "2027-01-05T20:02:34.968Z"
-                  due: "2027-01-13T16:00:00Z"
-                  period: candidates
-                  reason: 试用，结果不作数。
-                - at: "2027-01-05T20:02:34.968Z"
-                  due: "2027-01-21T16:00:00Z"
-                  period: notice
-                  reason: 试用，结果不作数。
-                - at: "2027-01-05T20:02:34.968Z"
-                  due: "2027-01-10T20:02:44.949Z"
-                  period: vote_window
-                  reason: 试用，结果不作数。
-                - at: "2027-01-05T20:02:36.208Z"
-                  period: notice
-                  reason: 试用，结果不作数。
+                participation_visible: true
                 periods:
-                - began: "2027-01-05T20:02:33.796Z"
-                  ends: "2027-01-13T16:00:00Z"
+                - began: "2026-07-16T01:00:51.449Z"
+                  ends: "2026-07-23T16:00:00Z"
                   lacks_photos: false
-                  last_day: "2027-01-13"
+                  last_day: "2026-07-23"
                   name:
                     en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2027-01-05T20:02:34.848Z"
-                  ends: "2027-01-13T16:00:00Z"
-                  lacks_photos: false
-                  last_day: "2027-01-13"
-                  name:
-                    en: the candidate display period
-                    zh: 候选人公示期
-                  period: candidates
-                  waits_for_notice: false
-                - began: "2027-01-05T20:02:34.968Z"
-                  ends: "2027-01-21T16:00:00Z"
-                  lacks_photos: true
-                  last_day: "2027-01-21"
-                  name:
-                    en: the meeting notice period
-                    zh: 会议公告期
-                  period: notice
-                  waits_for_notice: false
-                - began: "2027-01-05T20:02:44.949Z"
-                  ends: "2027-01-05T20:03:44.949Z"
-                  lacks_photos: false
-                  last_day: "2027-01-06"
-                  name:
-                    en: the voting period
-                    zh: 投票期
-                  period: vote_window
-                  waits_for_notice: false
                 roll:
-                  digest: 42d7741324990ae243d3b2369c8c17a40f48d4044b47c19e132b74a8de6b1254
-                  masked_digest: b94976305744b677322148ccd6149a14933b26f2d6c5ef4eccd160e17e7b87d8
-                  published_at: "2027-01-05T20:02:33.796Z"
+                  digest: d44da4da4c4aee57cc374c8d8856af4fb69f66ef3910e9ada86f0788c7436d60
+                  masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
+                  published_at: "2026-07-16T01:00:51.449Z"
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
-                state: announced
+                state: open
                 state_name:
-                  en: announced
-                  zh: 会议公告
+                  en: open
+                  zh: 投票中
                 struck: []
                 text: ""
-                title: 试选
+                title: 第一次业主大会会议
                 version: 6
                 warnings: []
         "400":
@@ -11970,7 +11913,7 @@ paths:
             - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
             - [`too_early`](/problems/too_early), for example: It is too early for this step. Wait, because voting opens and closes automatically at the announced times. To choose other times, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
             - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting cannot be extended once it has ended.
-            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `PUT …/notices/{notice}`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in the `override_reasons` of the next step, such as `POST …/open`.
             - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
           headers:
@@ -12053,8 +11996,10 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Advance"
-            example: {}
+              $ref: "#/components/schemas/StepRequest"
+            example:
+              override_reasons:
+                roll: 试用，结果不作数。
         required: true
       responses:
         "200":
@@ -12068,10 +12013,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-391a-7309-9988-c1af6321f646
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:24.956Z"
-                id: a5FvgLrp5JchHM9mUa6R4c
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
                 items:
                 - alternates: 0
                   candidates: []
@@ -12082,24 +12027,29 @@ paths:
                   type: committee
                   vote: up_to_seats
                 late: []
-                overrides: []
+                overrides:
+                - at: "2026-07-16T01:00:52.806Z"
+                  due: "2026-07-23T16:00:00Z"
+                  period: roll
+                  reason: 试用，结果不作数。
+                participation_visible: true
                 periods:
-                - began: "2026-06-01T01:00:25.204Z"
-                  ends: "2026-06-08T16:00:00Z"
+                - began: "2026-07-16T01:00:51.449Z"
+                  ends: "2026-07-23T16:00:00Z"
                   lacks_photos: false
-                  last_day: "2026-06-08"
+                  last_day: "2026-07-23"
                   name:
                     en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
                 roll:
-                  digest: 5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343
-                  masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:25.011Z"
+                  digest: d44da4da4c4aee57cc374c8d8856af4fb69f66ef3910e9ada86f0788c7436d60
+                  masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
+                  published_at: "2026-07-16T01:00:51.449Z"
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
                 state: nominating
@@ -12108,7 +12058,7 @@ paths:
                   zh: 报名
                 struck: []
                 text: ""
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
                 version: 3
                 warnings: []
         "400":
@@ -12137,7 +12087,7 @@ paths:
             - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first. Call `POST …/publish-roll`.
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
-            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `PUT …/notices/{notice}`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in the `override_reasons` of the next step, such as `POST …/open`.
             - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
             - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
           headers:
@@ -12224,6 +12174,9 @@ paths:
         poll then opens automatically at the announced time, if the posting records show that the
         meeting notice was posted for long enough.
 
+        Unless you have called `POST …/voters`, this also freezes the voters, and the service generates
+        their credentials. You then count as the issuer of the slips, and cannot check voters' IDs.
+
         **Roles:** `chair`.
 
         **Read-only tokens:** not accepted.
@@ -12265,12 +12218,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/OpeningShown"
               example:
-                digest: ec88de55d986b0c723c3c7ab4e2d06c9041deaacfbd4b685bc3a31524c848ef2
+                digest: a285139ccfd9de6b21d85748f1183e3ec84a2a3b011d35cd0a89b7a5268b30d1
                 due:
                 - action: open
-                  at: "2026-07-08T01:00:29Z"
-                phi: zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ
-                prepared_at: "2026-06-21T01:00:30.58Z"
+                  at: "2026-07-17T01:00:55Z"
+                phi: fnsINffVe6EjqfqcJCeo2uNhqH5/jAmPWzoSzoFozP8
+                prepared_at: "2026-07-16T01:00:55.881Z"
                 service_key: false
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -12284,7 +12237,6 @@ paths:
           description: |-
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
             - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/public/trustee/messages`.
             - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first. Upload the credential authority's file to `POST …/voters/points`.
             - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
@@ -12988,7 +12940,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/VotersAsked"
+              $ref: "#/components/schemas/VoterFilter"
         required: true
       responses:
         "200":
@@ -14212,57 +14164,20 @@ paths:
                 $ref: "#/components/schemas/Poll"
               example:
                 candidates:
-                  digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:00:28.872Z"
-                community: 019e80b2-391a-7309-9988-c1af6321f646
+                  digest: 3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f
+                  published_at: "2026-07-16T01:00:54.875Z"
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:24.956Z"
-                id: a5FvgLrp5JchHM9mUa6R4c
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
                 items:
                 - alternates: 0
                   candidates:
                   - age_band: 60-69
                     building: 1栋
                     name: 丁文华
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 王秀兰
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 叶建国
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 刘桂英
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 李志强
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 赵小明
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
                   scope: whole
                   seats: 5
                   text: ""
@@ -14270,33 +14185,29 @@ paths:
                   type: committee
                   vote: up_to_seats
                 late: []
-                overrides: []
+                overrides:
+                - at: "2026-07-16T01:00:52.806Z"
+                  due: "2026-07-23T16:00:00Z"
+                  period: roll
+                  reason: 试用，结果不作数。
+                participation_visible: true
                 periods:
-                - began: "2026-06-01T01:00:25.204Z"
-                  ends: "2026-06-08T16:00:00Z"
+                - began: "2026-07-16T01:00:51.449Z"
+                  ends: "2026-07-23T16:00:00Z"
                   lacks_photos: false
-                  last_day: "2026-06-08"
+                  last_day: "2026-07-23"
                   name:
                     en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:00:28.872Z"
-                  ends: "2026-06-18T16:00:00Z"
-                  lacks_photos: true
-                  last_day: "2026-06-18"
-                  name:
-                    en: the candidate display period
-                    zh: 候选人公示期
-                  period: candidates
-                  waits_for_notice: false
                 roll:
-                  digest: 5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343
-                  masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:25.011Z"
+                  digest: d44da4da4c4aee57cc374c8d8856af4fb69f66ef3910e9ada86f0788c7436d60
+                  masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
+                  published_at: "2026-07-16T01:00:51.449Z"
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
                 state: candidates_published
@@ -14305,7 +14216,7 @@ paths:
                   zh: 候选人公示
                 struck: []
                 text: ""
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
                 version: 4
                 warnings: []
         "400":
@@ -14333,7 +14244,7 @@ paths:
             - [`nominations_open`](/problems/nominations_open), for example: Wait until nominations close at the end of 15 April 2026. If that date is wrong, write a new call for candidates under “Notices”. Wait until `next.earliest` in `GET …/road`, or draft a new `call_for_candidates` with `POST …/notices`, correct its `window` and freeze it.
             - [`nominations_undecided`](/problems/nominations_undecided), for example: Review the remaining nominations first (3). See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with `POST …/nominations/{nomination}/reviews`.
             - [`no_candidates`](/problems/no_candidates), for example: There are no candidates yet. At least one nomination must be approved first. See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with `POST …/nominations/{nomination}/reviews`.
-            - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
+            - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first. Call `POST …/candidates/lots`, then `POST …/candidates/lots/seed`.
             - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots. List all nomination numbers in `order`, and give a `reason`.
             - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
@@ -14430,57 +14341,20 @@ paths:
                 $ref: "#/components/schemas/Poll"
               example:
                 candidates:
-                  digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:00:28.872Z"
-                community: 019e80b2-391a-7309-9988-c1af6321f646
+                  digest: 3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f
+                  published_at: "2026-07-16T01:00:54.875Z"
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:24.956Z"
-                id: a5FvgLrp5JchHM9mUa6R4c
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
                 items:
                 - alternates: 0
                   candidates:
                   - age_band: 60-69
                     building: 1栋
                     name: 丁文华
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 王秀兰
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 叶建国
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 刘桂英
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 李志强
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 赵小明
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
                   scope: whole
                   seats: 5
                   text: ""
@@ -14489,82 +14363,33 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:00:29.467Z"
-                  closes: "2026-07-16T01:00:29Z"
-                  opens: "2026-07-08T01:00:29Z"
-                  package: e95a35ed0de01007405112616d9ca2d95f7ba837f9a4ea001367a0e642c31f49
-                overrides: []
+                  announced_at: "2026-07-16T01:00:55.091Z"
+                  closes: "2026-07-25T01:00:55Z"
+                  opens: "2026-07-17T01:00:55Z"
+                  package: 8d0b46cbdbe62498e1a6cb26e55969437672eadc161fd9c85f6ef2dbff934838
+                overrides:
+                - at: "2026-07-16T01:00:52.806Z"
+                  due: "2026-07-23T16:00:00Z"
+                  period: roll
+                  reason: 试用，结果不作数。
+                participation_visible: true
                 periods:
-                - began: "2026-06-01T01:00:25.204Z"
-                  ends: "2026-06-08T16:00:00Z"
+                - began: "2026-07-16T01:00:51.449Z"
+                  ends: "2026-07-23T16:00:00Z"
                   lacks_photos: false
-                  last_day: "2026-06-08"
+                  last_day: "2026-07-23"
                   name:
                     en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:00:29.239Z"
-                  ends: "2026-06-18T16:00:00Z"
-                  lacks_photos: false
-                  last_day: "2026-06-18"
-                  name:
-                    en: the candidate display period
-                    zh: 候选人公示期
-                  period: candidates
-                  waits_for_notice: false
-                - began: "2026-06-21T01:00:29.678Z"
-                  ends: "2026-07-06T16:00:00Z"
-                  lacks_photos: false
-                  last_day: "2026-07-06"
-                  name:
-                    en: the meeting notice period
-                    zh: 会议公告期
-                  period: notice
-                  waits_for_notice: false
-                - began: "2026-07-08T01:00:29Z"
-                  ends: "2026-07-16T01:00:29Z"
-                  lacks_photos: false
-                  last_day: "2026-07-16"
-                  name:
-                    en: the voting period
-                    zh: 投票期
-                  period: vote_window
-                  waits_for_notice: false
-                - began: "2026-07-16T01:00:38.017Z"
-                  ends: "2026-07-20T16:00:00Z"
-                  lacks_photos: false
-                  last_day: "2026-07-20"
-                  name:
-                    en: the period for publishing the result
-                    zh: 结果公布期限
-                  period: result_publish
-                  waits_for_notice: false
-                - began: "2026-07-16T01:00:38.229Z"
-                  ends: "2026-07-23T16:00:00Z"
-                  lacks_photos: true
-                  last_day: "2026-07-23"
-                  name:
-                    en: the result display period
-                    zh: 结果公示期
-                  period: result_comment
-                  waits_for_notice: false
-                - began: "2026-07-16T01:00:38.017Z"
-                  ends: "2026-08-17T16:00:00Z"
-                  lacks_photos: false
-                  last_day: "2026-08-17"
-                  name:
-                    en: the filing period
-                    zh: 备案期限
-                  period: filing
-                  waits_for_notice: false
                 roll:
-                  digest: 5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343
-                  masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:25.011Z"
+                  digest: d44da4da4c4aee57cc374c8d8856af4fb69f66ef3910e9ada86f0788c7436d60
+                  masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
+                  published_at: "2026-07-16T01:00:51.449Z"
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
                 state: published
@@ -14573,7 +14398,7 @@ paths:
                   zh: 结果公示
                 struck: []
                 text: ""
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
                 version: 9
                 warnings: []
         "400":
@@ -14734,7 +14559,7 @@ paths:
             schema:
               $ref: "#/components/schemas/Publication"
             example:
-              roll_version: 019e80b2-3bdb-7e06-8754-219a561f067a
+              roll_version: 019f6870-cea6-7da3-9aa2-491b8add7da5
         required: true
       responses:
         "200":
@@ -14748,10 +14573,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-391a-7309-9988-c1af6321f646
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:24.956Z"
-                id: a5FvgLrp5JchHM9mUa6R4c
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
                 items:
                 - alternates: 0
                   candidates: []
@@ -14763,23 +14588,24 @@ paths:
                   vote: up_to_seats
                 late: []
                 overrides: []
+                participation_visible: true
                 periods:
-                - began: "2026-06-01T01:00:25.011Z"
-                  ends: "2026-06-08T16:00:00Z"
+                - began: "2026-07-16T01:00:51.449Z"
+                  ends: "2026-07-23T16:00:00Z"
                   lacks_photos: true
-                  last_day: "2026-06-08"
+                  last_day: "2026-07-23"
                   name:
                     en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
                 roll:
-                  digest: 5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343
-                  masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:25.011Z"
+                  digest: d44da4da4c4aee57cc374c8d8856af4fb69f66ef3910e9ada86f0788c7436d60
+                  masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
+                  published_at: "2026-07-16T01:00:51.449Z"
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
                 state: roll_published
@@ -14788,7 +14614,7 @@ paths:
                   zh: 名册公示
                 struck: []
                 text: ""
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
                 version: 2
                 warnings: []
         "400":
@@ -14813,8 +14639,9 @@ paths:
         "409":
           description: |-
             - [`rows_waiting`](/problems/rows_waiting), for example: Resolve the roll rows that still need review (3).
-            - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
+            - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`place_unsupported`](/problems/place_unsupported): This community does not use its local rules, so it cannot hold an official vote. Choose its place again under “Community details”. If the place is not supported, ask the subdistrict office how to vote
+            - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
@@ -15154,7 +14981,7 @@ paths:
     get:
       tags:
       - polls
-      summary: "Get the poll's timeline: its state, the next step, and what blocks it."
+      summary: "Get the poll's timeline: its state, the calls to make next, and what blocks them."
       description: |-
         **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
 
@@ -15191,50 +15018,25 @@ paths:
               schema:
                 $ref: "#/components/schemas/PollRoad"
               example:
+                calls:
+                - by: chair
+                  method: GET
+                  path: /api/v1/communities/019f6870-cbe5-7df8-bc87-e12567ae16f4/polls/e6qsxuRt6FhqaTXmwZsTyj
+                  words:
+                    en: Read the ETag, and send it as If-Match in the next call.
+                    zh: 读取 ETag，填入下一个调用的 If-Match。
                 next:
                   action: publish_roll
                   blockers: []
-                  earliest: "2026-07-16T01:00:39.619Z"
+                  earliest: "2026-07-16T01:00:51.381Z"
                   ready: true
-                  roll_version: 019e80b2-3bdb-7e06-8754-219a561f067a
+                  roll_version: 019f6870-cea6-7da3-9aa2-491b8add7da5
                 plan:
                 - from: "2026-07-16"
                   post_by: "2026-07-16"
                   provisional: false
                   state: roll_published
                   until: "2026-07-23"
-                - from: "2026-07-24"
-                  provisional: false
-                  state: nominating
-                  until: "2026-07-23"
-                - from: "2026-07-24"
-                  post_by: "2026-07-24"
-                  provisional: false
-                  state: candidates_published
-                  until: "2026-07-31"
-                - from: "2026-08-01"
-                  post_by: "2026-08-02"
-                  provisional: false
-                  state: announced
-                - from: "2026-08-18"
-                  provisional: false
-                  state: open
-                  until: "2026-08-27"
-                - from: "2026-08-27"
-                  provisional: false
-                  state: counted
-                - from: "2026-08-27"
-                  post_by: "2026-08-27"
-                  provisional: false
-                  state: published
-                  until: "2026-09-03"
-                - from: "2026-09-04"
-                  provisional: false
-                  state: final
-                - from: "2026-09-04"
-                  provisional: false
-                  state: filed
-                  until: "2026-09-28"
                 proposed_voting:
                   closes: "2026-08-27T09:00:00Z"
                   opens: "2026-08-18T01:00:00Z"
@@ -15243,48 +15045,8 @@ paths:
                 - name:
                     en: draft
                     zh: 草案
-                  reached_at: "2026-07-16T01:00:39.581Z"
+                  reached_at: "2026-07-16T01:00:51.339Z"
                   state: draft
-                - name:
-                    en: roll published
-                    zh: 名册公示
-                  state: roll_published
-                - name:
-                    en: nominating
-                    zh: 报名
-                  state: nominating
-                - name:
-                    en: candidates published
-                    zh: 候选人公示
-                  state: candidates_published
-                - name:
-                    en: announced
-                    zh: 会议公告
-                  state: announced
-                - name:
-                    en: open
-                    zh: 投票中
-                  state: open
-                - name:
-                    en: closed
-                    zh: 截止
-                  state: closed
-                - name:
-                    en: counted
-                    zh: 计票
-                  state: counted
-                - name:
-                    en: result published
-                    zh: 结果公示
-                  state: published
-                - name:
-                    en: final
-                    zh: 生效
-                  state: final
-                - name:
-                    en: filed
-                    zh: 备案
-                  state: filed
                 warnings: []
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -15472,7 +15234,7 @@ paths:
                   order:
                     issuer: 青竹街道办事处
                     number: 青街决〔2026〕1号
-                  proposed_at: "2026-07-16T01:00:39.126Z"
+                  proposed_at: "2026-07-16T01:00:48.453Z"
                   proposed_by: 周组长
                   reason: 会议通知没有送达全体业主。
                   seals_broken: false
@@ -15575,7 +15337,7 @@ paths:
                   order:
                     issuer: 青竹街道办事处
                     number: 青街决〔2026〕1号
-                  proposed_at: "2026-07-16T01:00:39.126Z"
+                  proposed_at: "2026-07-16T01:00:48.453Z"
                   proposed_by: 周组长
                   reason: 会议通知没有送达全体业主。
                   seals_broken: false
@@ -15694,7 +15456,7 @@ paths:
                   - 1
                 proposals: []
                 rulings:
-                - confirmed_at: "2026-07-16T01:00:39.401Z"
+                - confirmed_at: "2026-07-16T01:00:48.78Z"
                   confirmed_by: 钱运维
                   items:
                   - 0
@@ -15703,7 +15465,7 @@ paths:
                   order:
                     issuer: 青竹街道办事处
                     number: 青街决〔2026〕1号
-                  proposed_at: "2026-07-16T01:00:39.126Z"
+                  proposed_at: "2026-07-16T01:00:48.453Z"
                   proposed_by: 周组长
                   reason: 会议通知没有送达全体业主。
                   seals_broken: false
@@ -15884,7 +15646,7 @@ paths:
                   order:
                     issuer: 青竹街道办事处
                     number: 青街决〔2026〕1号
-                  proposed_at: "2026-07-16T01:00:39.126Z"
+                  proposed_at: "2026-07-16T01:00:48.453Z"
                   proposed_by: 周组长
                   reason: 会议通知没有送达全体业主。
                   seals_broken: false
@@ -16556,7 +16318,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/VotersAsked"
+              $ref: "#/components/schemas/VoterFilter"
             example: {}
         required: true
       responses:
@@ -16570,67 +16332,12 @@ paths:
                 slips:
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#2XtkT-hUsYM7-2cpeW-RfMguc.VKJHPW91
+                  link: http://localhost:8080/v/e6qsxuRt6FhqaTXmwZsTyj#PjDwe-QMb1Tj-crxFA-5XUouQ.SP2VFF6E
                   name: 丁**
                   number: 1
+                  qr_code_path: /api/v1/communities/019f6870-cbe5-7df8-bc87-e12567ae16f4/polls/e6qsxuRt6FhqaTXmwZsTyj/voters/1/slip/code
                   room: 1-1-101
-                  serial: VKJH-PW91
-                  stair: "1"
-                - area: 8900
-                  building: "1"
-                  link: http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#eZvRA-H8LKmh-hWWmJ-p5ttvf.5F7X4V2X
-                  name: 王**
-                  number: 2
-                  room: 1-1-102
-                  serial: 5F7X-4V2X
-                  stair: "1"
-                - area: 7050
-                  building: "1"
-                  link: http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#oY6zT-PNZPL6-VSYpA-Kmrrp4.D250E04D
-                  name: 叶**
-                  number: 3
-                  room: 1-1-201
-                  serial: D250-E04D
-                  stair: "1"
-                - area: 8900
-                  building: "1"
-                  link: http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#6R6z5-gRqqkS-YXmi6-rc2uKy.B2X995RX
-                  name: 刘**
-                  number: 4
-                  room: 1-1-202
-                  serial: B2X9-95RX
-                  stair: "1"
-                - area: 7050
-                  building: "1"
-                  link: http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#wPmHL-agjtkG-DFiVt-dSBdvU.JFVMR370
-                  name: 李**
-                  number: 5
-                  room: 1-1-301
-                  serial: JFVM-R370
-                  stair: "1"
-                - area: 8900
-                  building: "1"
-                  link: http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#sH2xB-zqPpWs-jUpFm-EnHdtW.79ZYV8FM
-                  name: 陈**
-                  number: 6
-                  room: 1-1-302
-                  serial: 79ZY-V8FM
-                  stair: "1"
-                - area: 7050
-                  building: "1"
-                  link: http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#poVB6-9H4Yd9-yNAGy-VDrwL6.J8YR8WNT
-                  name: 林**
-                  number: 7
-                  room: 1-1-401
-                  serial: J8YR-8WNT
-                  stair: "1"
-                - area: 8900
-                  building: "1"
-                  link: http://127.0.0.1:40789/v/a5FvgLrp5JchHM9mUa6R4c#Vpirn-CWjxfU-A3ige-pLndue.PMSF0SF0
-                  name: 赵**
-                  number: 8
-                  room: 1-1-402
-                  serial: PMSF-0SF0
+                  serial: SP2V-FF6E
                   stair: "1"
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -16643,7 +16350,7 @@ paths:
         "409":
           description: |-
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
+            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/opening`, which also freezes the voters. To freeze them earlier, or to use a credential authority, call `POST …/polls/{poll}/voters`.
             - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
             - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
           headers:
@@ -17123,9 +16830,9 @@ paths:
             example:
               chair_side: office
               colleagues:
-              - name: 吴芳
+              - name: 郑成员
                 side: owners
-              - name: 郑刚
+              - name: 冯丽
                 side: owners
               key_holders: team
         required: true
@@ -17138,12 +16845,9 @@ paths:
                 $ref: "#/components/schemas/TeamInvitations"
               example:
                 invitations:
-                - expires_at: "2027-01-12T20:02:33.472Z"
-                  link: http://127.0.0.1:40481/invite#UQzAxjq1UWiU7xU9Jdw72u9kfDI3_MvNBoPZqzyRexs
+                - expires_at: "2026-07-23T01:00:51.509Z"
+                  link: http://localhost:8080/invite#OO0EBQSbQsfXzPLoitJxRcspody2bXtyCpO7rU2L5uk
                   place: 2
-                - expires_at: "2027-01-12T20:02:33.472Z"
-                  link: http://127.0.0.1:40481/invite#VRb-ggBxOAoHMdC55r5rVgvWgy9k78yAPW9PXDnrIJk
-                  place: 3
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -17232,7 +16936,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/TrusteeLink"
               example:
-                link: http://127.0.0.1:40481/trustee#7KIvcG0vE0E3ZWLcHf-o6IXKmKFZtAgp5ZAAPXf9c60
+                link: http://localhost:8080/trustee#rJskTBBdqotxifE_f8X-fzV3ODkYeHWACo43WnVBwe0
                 name: 周明
                 place: 1
         "400":
@@ -17684,15 +17388,9 @@ paths:
                 $ref: "#/components/schemas/TrusteeLinks"
               example:
                 links:
-                - link: http://127.0.0.1:40789/trustee#CkQUPjOguC6pE6JEnHv-ZFxoO2dF1HqRXTdBfbujPXw
+                - link: http://localhost:8080/trustee#P_IWN9txv_B8kcRRd1nn4sdP3kUFqyrH1YcFxN19i8o
                   name: 街道办事处
                   place: 1
-                - link: http://127.0.0.1:40789/trustee#b6rR25sRaYXnKasVj_6GsV0gGKIKCuPkfXI8NZ9Qjhw
-                  name: 社区居民委员会
-                  place: 2
-                - link: http://127.0.0.1:40789/trustee#nv-G8h4Ey37iSfmEdXFcKRDki7zP6u3YpNem9UdN-B0
-                  name: 业主代表
-                  place: 3
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -18312,7 +18010,8 @@ paths:
       summary: Freeze the announced roll as the poll's voter list.
       description: |-
         This also sets who generates the credentials, and issues a slip to every voter. Only the chair
-        may do this.
+        may do this. `POST …/opening` does it too, so you need this call only for a credential authority
+        or to print the slips earlier.
 
         **Roles:** `chair`.
 
@@ -18359,9 +18058,9 @@ paths:
               example:
                 because: 业主同意由系统制作
                 changed_phones: 1
-                frozen_at: "2026-06-21T01:00:30.514Z"
+                frozen_at: "2026-06-21T01:00:36.214Z"
                 made_by: service
-                roll_version: 019e80b2-3bdb-7e06-8754-219a561f067a
+                roll_version: 019e80b2-4f4d-7717-bd60-8cb117effbc1
                 voters: 8
                 waiting: 0
         "400":
@@ -18375,7 +18074,7 @@ paths:
         "409":
           description: |-
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
-            - [`voters_frozen`](/problems/voters_frozen): The voter list is already locked
+            - [`voters_frozen`](/problems/voters_frozen): The voter list is already locked. Continue with `POST …/polls/{poll}/opening`.
           headers:
             Yepiao-Request:
               schema:
@@ -18649,7 +18348,7 @@ paths:
         "409":
           description: |-
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
+            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/opening`, which also freezes the voters. To freeze them earlier, or to use a credential authority, call `POST …/polls/{poll}/voters`.
             - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
             - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
             - [`made_by_authority`](/problems/made_by_authority): The credential authority prints the slips for this poll
@@ -19415,14 +19114,15 @@ paths:
     post:
       tags:
       - imports
-      summary: Send owners as JSON rows and start an import.
+      summary: Import owners from JSON rows.
       description: |-
-        The rows go through the same checks as a spreadsheet, and the body may be as large: 16 MiB.
-        Reports refer to `rows[0]` as line 2, as if line 1 held the headings. The roll does not change
-        yet: finish with `POST …/imports/{import}/take`. Only the chair and members may do this.
+        With `take`, the rows become the next version of the roll, whose id is the response's `roll`. If
+        some need review, you get `rows_wait`, and the import stays open at the URL in `Location`.
+        Without `take`, the roll does not change until you call `POST …/imports/{import}/take`.
 
-        Some rows need a decision first, such as those without an ID number. List the problems with
-        `GET …/imports/{import}/causes`, and resolve each with `POST …/causes/decisions`.
+        The rows go through the same checks as a spreadsheet, and the body may be as large: 16 MiB.
+        Reports refer to `rows[0]` as line 2, as if line 1 held the headings. Only the chair and members
+        may do this.
 
         **Roles:** `chair`, `member`.
 
@@ -19467,6 +19167,7 @@ paths:
                 phone: "19900000002"
                 room: "102"
                 stair: "1"
+              take: true
         required: true
       responses:
         "201":
@@ -19483,12 +19184,34 @@ paths:
               schema:
                 $ref: "#/components/schemas/RollImport"
               example:
-                base: 019e80b2-3bdb-7e06-8754-219a561f067a
-                begun_at: "2026-07-16T01:00:38.827Z"
-                begun_by: 019e80b2-399e-7916-bdcf-a4185abce546
-                file_digest: 9637e8320d85c5d9b613284702198f63fd7820aebf7c572b3550fae07acc1484
-                id: 019f6870-9e2b-70e5-a685-fc897c6b0025
-                state: open
+                begun_at: "2026-07-16T01:00:51.086Z"
+                begun_by: 019f6870-cc65-7707-894b-491759057287
+                file_digest: 10c46f2fd4d3b1df22e076cee53b24fafbc0b1aa9810c9e8364e998e93737bfa
+                id: 019f6870-ce0e-7dfa-bae9-a1c468e36b42
+                result:
+                  changed: true
+                  is_new_version: true
+                  version:
+                    digest: 3155ac5695fb1b21127140115ba0265c5166118d396efb4063cc2bf74453e9b6
+                    id: 019f6870-ce37-7233-820a-2a123c3ac9bf
+                    made_at: "2026-07-16T01:00:51.134Z"
+                    made_by: 019f6870-cc65-7707-894b-491759057287
+                    masked_digest: 317b76bf06faa1562bc40b57c1cf7480eb7fe4971a4c0be31877580e50f6409a
+                    number: 1
+                    origin: import
+                    parking: 0
+                    parking_counts: false
+                    residential: 2
+                    shops: 0
+                    storage: 0
+                    with_parking:
+                      area_centi_m2: 15950
+                      people: 2
+                    without_parking:
+                      area_centi_m2: 15950
+                      people: 2
+                roll: 019f6870-ce37-7233-820a-2a123c3ac9bf
+                state: taken
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -19498,7 +19221,16 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first. List them with `GET …/roll/imports`, and discard one with `DELETE …/imports/{import}`."
+          description: |-
+            - [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first. List them with `GET …/roll/imports`, and discard one with `DELETE …/imports/{import}`.
+            - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first. List the problems with `GET …/imports/{import}/causes`, resolve each with `POST …/imports/{import}/causes/decisions`, and call `POST …/imports/{import}/take`. Both need the ETag of `GET …/imports/{import}`.
+            - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. Repeat the request with `keep_others` to keep the units in `errors`, or with `most_removed` to remove them.
+            - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several units, correct them all without the ID number, and then add it back to each
+            - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
+            - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
+            - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct or import the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
+            - [`flat_similar`](/problems/flat_similar): The roll has a flat with this number, but its building, stairwell or phase is written differently. If it is the same flat, use the address on the roll, or ask the owner to register again with it. If it is another one, import a file that lists both
+            - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through a correction. Importing the file could undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
           headers:
             Yepiao-Request:
               schema:
@@ -19676,14 +19408,7 @@ paths:
               format: binary
             example: |-
               楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号
-              1,1,101,70.50,丁文华,990104196002010120,19900000001
-              1,1,102,89.00,王秀兰,990104196003010149,19900000002
-              1,1,201,70.50,叶建国,990104196004010167,19900000003
-              1,1,202,89.00,刘桂英,990104196005010185,19900000004
-              1,1,301,70.50,李志强,990104196006010208,19900000005
-              1,1,302,89.00,陈玉梅,990104196007010226,19900000006
-              1,1,401,70.50,林永红,990104196008010244,19900000007
-              1,1,402,89.00,高德福,990104196010010286,19900000009
+              1,1,101,70.50,丁文华,9901041960020…
         required: true
       responses:
         "201":
@@ -19700,10 +19425,11 @@ paths:
               schema:
                 $ref: "#/components/schemas/RollImport"
               example:
-                begun_at: "2026-06-01T01:00:24.773Z"
-                begun_by: 019e80b2-399e-7916-bdcf-a4185abce546
+                base: 019f6870-ce37-7233-820a-2a123c3ac9bf
+                begun_at: "2026-07-16T01:00:51.186Z"
+                begun_by: 019f6870-cc65-7707-894b-491759057287
                 file_digest: 7b343f3d6e4fbd45ceb232bd810235ce9aa05d2264cd1b1c09ff550a31a2ceaa
-                id: 019e80b2-3b45-70ef-a2b0-12e12b503223
+                id: 019f6870-ce72-7875-9640-e0670bbc482f
                 state: open
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -20004,7 +19730,7 @@ paths:
                     decisions: []
                     line: 2
                     names:
-                    - 丁**
+                    - 孙**
                     reasons:
                     - code: id_missing
                       column: id_number
@@ -20014,14 +19740,14 @@ paths:
                     table: 0
                     unit:
                       building: "1"
-                      room: "101"
-                      stair: ""
+                      room: "501"
+                      stair: "1"
                   id: 2a0dedd7c61e135c
                   may_be_confirmed: true
-                  rows: 6
+                  rows: 1
                 held: 0
                 taken: 0
-                waiting: 6
+                waiting: 1
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -20193,8 +19919,8 @@ paths:
               schema:
                 $ref: "#/components/schemas/RowsDecided"
               example:
-                id: 01a2e772-3ce9-7643-80f9-2e8ce2f5300c
-                rows: 6
+                id: 019f6870-c35e-72f6-90c8-3cc76ff0365b
+                rows: 1
                 waiting: 0
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -20224,7 +19950,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`decides_nothing`](/problems/decides_nothing): This row does not exist or cannot be resolved that way. Reload the rows that need review. List the problems with `GET …/imports/{import}/causes`, and resolve each with `POST …/imports/{import}/causes/decisions`.
+            - [`decides_nothing`](/problems/decides_nothing): This row does not exist or cannot be resolved that way. Reload the rows that need review. List the problems with `GET …/imports/{import}/causes`, resolve each with `POST …/imports/{import}/causes/decisions`, and call `POST …/imports/{import}/take`. Both need the ETag of `GET …/imports/{import}`.
             - [`too_many_decisions`](/problems/too_many_decisions): An import can hold 200,000 decisions. Correct the file and upload it again
             - [`decisions_too_long`](/problems/decisions_too_long): The corrections and reasons for all rows exceed 48 MiB. Shorten them, or correct the file and upload it again
           headers:
@@ -21178,7 +20904,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Taking"
+              $ref: "#/components/schemas/ImportOptions"
             example: {}
         required: true
       responses:
@@ -21202,12 +20928,12 @@ paths:
                 changed: true
                 is_new_version: true
                 version:
-                  digest: 5933462829b0b79fb2d06dfa3719e02af6c7cdf9401ca4e858e908820afc28de
-                  id: 019e80b2-3b6e-704c-9152-ca7af479bd85
-                  made_at: "2026-06-01T01:00:24.82Z"
-                  made_by: 019e80b2-399e-7916-bdcf-a4185abce546
+                  digest: d44da4da4c4aee57cc374c8d8856af4fb69f66ef3910e9ada86f0788c7436d60
+                  id: 019f6870-cea6-7da3-9aa2-491b8add7da5
+                  made_at: "2026-07-16T01:00:51.251Z"
+                  made_by: 019f6870-cc65-7707-894b-491759057287
                   masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
-                  number: 1
+                  number: 2
                   origin: import
                   parking: 0
                   parking_counts: false
@@ -21230,12 +20956,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first. List the problems with `GET …/imports/{import}/causes`, and resolve each with `POST …/imports/{import}/causes/decisions`.
+            - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first. List the problems with `GET …/imports/{import}/causes`, resolve each with `POST …/imports/{import}/causes/decisions`, and call `POST …/imports/{import}/take`. Both need the ETag of `GET …/imports/{import}`.
             - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again
             - [`roll_empty`](/problems/roll_empty): None of the rows can be imported. Fix the problems shown, then upload the file again
             - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through a correction. Importing the file could undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
             - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses. To rename an owner of several units, correct them all without the ID number, and then add it back to each
-            - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
+            - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. Repeat the request with `keep_others` to keep the units in `errors`, or with `most_removed` to remove them.
             - [`roll_in_use`](/problems/roll_in_use): This API token cannot change the roll from its publication until the poll is final or cancelled. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`.
             - [`member_flat`](/problems/member_flat): This API token cannot change a committee member's flat or phone number. Ask the owner to submit an owner registration, which staff review. The owner registers with `POST …/public/communities/{community}/claims`. In an import, leave out the listed flats and set `keep_others`.
             - [`flat_outdated`](/problems/flat_outdated): This would undo a confirmed owner registration or a correction by staff. Check your data. If it is right, ask the owner to register, or staff to correct or import the flat. To make your other changes, omit the fields in `errors`. In an import, leave out the listed flats and set `keep_others`.
@@ -21618,8 +21344,8 @@ paths:
                 items:
                 - area_centi_m2: 7050
                   building: "1"
-                  id: 019e80b2-3b6e-7b66-954c-7c4d74bf13dd
-                  link: /api/v1/communities/019e80b2-391a-7309-9988-c1af6321f646/roll/flats/1/1/101
+                  id: 019f6870-ce37-70eb-8ca6-9aa677980d86
+                  link: /api/v1/communities/019f6870-cbe5-7df8-bc87-e12567ae16f4/roll/flats/1/1/101
                   names: 丁**
                   room: "101"
                   stair: "1"
@@ -21701,9 +21427,9 @@ paths:
                 $ref: "#/components/schemas/RollVersion"
               example:
                 digest: null
-                id: 019f6870-a1a6-753a-9891-6bcbda0840cc
-                made_at: "2026-07-16T01:00:39.718Z"
-                made_by: 019e80b2-399e-7916-bdcf-a4185abce546
+                id: 019f6870-c6b4-70df-b832-4262a9574eda
+                made_at: "2026-07-16T01:00:49.204Z"
+                made_by: 019e80b2-4d19-7abb-bbf7-22e724810207
                 masked_digest: null
                 number: 3
                 origin: amendment
@@ -24782,12 +24508,12 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Accept"
+              $ref: "#/components/schemas/NewAccount"
             example:
-              login: operator
-              name: 钱运维
-              password: E3ZZtaMXIMHx5PApdUYx3Azz
-              secret: sZ4WZ9LOk8xV4kpY_rbkZdS1IIysxGpUFCeYNWGeZAk
+              login: zhouming
+              name: 周明
+              password: gBwe0znSYa3tcuA5rjoF5rFS
+              secret: hTHC3X8No6ybg35ZMWvRSGgBi56ekVCmHkVR4m-EV5s
         required: true
       responses:
         "201":
@@ -24795,9 +24521,9 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Accepted"
+                $ref: "#/components/schemas/CreatedAccount"
               example:
-                account: 019e80b2-38e2-7364-a591-83007362e6ac
+                account: 019f6870-cc65-7707-894b-491759057287
         "400":
           $ref: "#/components/responses/BadRequest"
         "409":
@@ -24870,9 +24596,9 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Join"
+              $ref: "#/components/schemas/InvitationSecret"
             example:
-              secret: H-ra08BpIHpiSmSq3VN-9iOsFAd6f0LgkYEVhadVQ78
+              secret: OO0EBQSbQsfXzPLoitJxRcspody2bXtyCpO7rU2L5uk
         required: true
       responses:
         "204":
@@ -24944,7 +24670,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Join"
+              $ref: "#/components/schemas/InvitationSecret"
         required: true
       responses:
         "200":
@@ -25592,7 +25318,7 @@ paths:
               $ref: "#/components/schemas/NewProgramToken"
             example:
               name: 物业系统
-              password: E3ZZtaMXIMHx5PApdUYx3Azz
+              password: gBwe0znSYa3tcuA5rjoF5rFS
               read_only: true
         required: true
       responses:
@@ -25603,8 +25329,8 @@ paths:
               schema:
                 $ref: "#/components/schemas/CreatedProgramToken"
               example:
-                id: 019f6870-9efd-7a2f-bae2-40dfa7806301
-                token: yepiao_tIgC_UjcJP_Kbvglfce_OaYMNk4CyBpOmmUCYklfmbc
+                id: 019f6870-cdc4-7b03-b9c2-ea5860ecc260
+                token: yepiao_p_KQ83-TlP3BH4NqQYH9GWVdM0dM-cikF8HD25SLfbs
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -26013,7 +25739,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AboutCommunity"
+              $ref: "#/components/schemas/CommunityInput"
         required: true
       responses:
         "201":
@@ -26681,10 +26407,49 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ClaimState"
+              example:
+                created_at: "2026-07-16T01:00:51.903Z"
+                decided_at: "2026-07-16T01:00:52.405Z"
+                enrolment:
+                  community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
+                  has_photo: true
+                  live_approvals: 0
+                  stage: enrolled
+                  way: photo
+                files: []
+                is_phone_change: false
+                number: 8CMG74J9
+                state: confirmed
+                unit:
+                  building: "1"
+                  room: "101"
+                  stair: "1"
         "401":
-          $ref: "#/components/responses/Unauthorized"
+          description: |-
+            - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
-          $ref: "#/components/responses/NotFound"
+          description: |-
+            - The resource does not exist, or you may not know about it (`not_found`).
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -26761,12 +26526,12 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/KeptFile"
+                $ref: "#/components/schemas/StoredFile"
               example:
                 bytes: 629
-                created_at: "2026-06-01T01:00:24.872Z"
+                created_at: "2026-07-16T01:00:52.586Z"
                 digest: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
-                id: 019e80b2-3ba8-778f-878b-b96634f11972
+                id: 019f6870-d3ea-7ac9-b605-4c98f43c9f36
                 media: image/jpeg
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -27068,21 +26833,110 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/KeptFile"
+                $ref: "#/components/schemas/StoredFile"
+              example:
+                bytes: 629
+                created_at: "2026-07-16T01:00:51.962Z"
+                digest: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
+                id: 019f6870-d17a-761d-9459-223450e38e06
+                media: image/jpeg
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
           $ref: "#/components/responses/Unauthorized"
+        "403":
+          description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
-          $ref: "#/components/responses/NotFound"
+          description: |-
+            - The resource does not exist, or you may not know about it (`not_found`).
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "409":
+          description: |-
+            - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
+            - [`claims_full`](/problems/claims_full): Too many registrations are waiting for review. Please contact a staff member
+            - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
-          $ref: "#/components/responses/UnsupportedMediaType"
+          description: |-
+            - The body is not of a type that this operation accepts. If it should be JSON, the code is `not_json`.
+            - [`file_kind`](/problems/file_kind): Upload a JPEG, PNG or WebP photo. Supporting documents can also be PDFs
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
+            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 12 million pixels or fewer
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
+        "507":
+          description: |-
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
+            - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         default:
           $ref: "#/components/responses/OtherError"
       security:
@@ -27770,13 +27624,12 @@ paths:
             schema:
               $ref: "#/components/schemas/NewClaim"
             example:
-              basis: certificate
-              name: 赵小明
-              phone: "19900000008"
+              name: 丁文华
               unit:
                 building: "1"
-                room: "402"
+                room: "101"
                 stair: "1"
+              way: photo
         required: true
       responses:
         "201":
@@ -27786,8 +27639,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/ClaimMade"
               example:
-                number: KGPE-JJA2
-                secret: A_xnuY2fUDOL_7YHd1ZvyuGI7j4OV7l13S0_KFrngwk
+                code: "836570"
+                key: W1siMDE5ZjY4NzAtZDEzZi03OTg4LThhZTQtNWY4OGNlYmE2YzQ4IiwwXSwx…
+                number: 8CMG-74J9
+                secret: ngpVhmxMm1kOJmLpL5wmNlhi2L0f57LUUxre0-D5RVY
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -27808,7 +27663,7 @@ paths:
         "409":
           description: |-
             - [`claims_full`](/problems/claims_full): Too many registrations are waiting for review. Please contact a staff member
-            - [`photos_not_offered`](/problems/photos_not_offered): You cannot register with a photo now. Ask staff to check you in person or by video, or vote on paper
+            - [`photos_not_offered`](/problems/photos_not_offered): You cannot register with a photo now. Ask staff to check you in person or by video, or vote on paper. Without a public https address, photos are accepted only after `POST …/publish-roll`. They close shortly before voting ends, but `POST …/attestations` still works in person.
           headers:
             Yepiao-Request:
               schema:
@@ -30916,60 +30771,23 @@ paths:
                 $ref: "#/components/schemas/PublicPoll"
               example:
                 candidates:
-                  digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:00:28.872Z"
-                changed_phones: 1
-                community: 019e80b2-391a-7309-9988-c1af6321f646
-                community_name: 青竹园小区
+                  digest: 3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f
+                  published_at: "2026-07-16T01:00:54.875Z"
+                changed_phones: 6
+                community: 019f6870-cbe5-7df8-bc87-e12567ae16f4
+                community_name: 湖光小区
                 convener: preparatory_group
-                created_at: "2026-06-01T01:00:24.956Z"
-                id: a5FvgLrp5JchHM9mUa6R4c
-                identity_checks: 0
+                created_at: "2026-07-16T01:00:51.339Z"
+                id: e6qsxuRt6FhqaTXmwZsTyj
+                identity_checks: 1
                 items:
                 - alternates: 0
                   candidates:
                   - age_band: 60-69
                     building: 1栋
                     name: 丁文华
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 王秀兰
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 叶建国
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 刘桂英
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 李志强
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
-                  - age_band: 60-69
-                    building: 1栋
-                    name: 赵小明
-                    occupation: 退休
-                    plans: 公共收益每季度公布。
-                    political_status: 群众
-                    resume: 2016年入住。
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
                   scope: whole
                   seats: 5
                   text: ""
@@ -30978,67 +30796,45 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:00:29.467Z"
-                  closes: "2026-07-16T01:00:29Z"
-                  opens: "2026-07-08T01:00:29Z"
-                  package: e95a35ed0de01007405112616d9ca2d95f7ba837f9a4ea001367a0e642c31f49
-                overrides: []
+                  announced_at: "2026-07-16T01:00:55.091Z"
+                  closes: "2026-07-25T01:00:55Z"
+                  opens: "2026-07-17T01:00:55Z"
+                  package: 8d0b46cbdbe62498e1a6cb26e55969437672eadc161fd9c85f6ef2dbff934838
+                overrides:
+                - at: "2026-07-16T01:00:52.806Z"
+                  due: "2026-07-23T16:00:00Z"
+                  period: roll
+                  reason: 试用，结果不作数。
+                participation_visible: true
                 periods:
-                - began: "2026-06-01T01:00:25.204Z"
-                  ends: "2026-06-08T16:00:00Z"
+                - began: "2026-07-16T01:00:51.449Z"
+                  ends: "2026-07-23T16:00:00Z"
                   lacks_photos: false
-                  last_day: "2026-06-08"
+                  last_day: "2026-07-23"
                   name:
                     en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:00:29.239Z"
-                  ends: "2026-06-18T16:00:00Z"
-                  lacks_photos: false
-                  last_day: "2026-06-18"
-                  name:
-                    en: the candidate display period
-                    zh: 候选人公示期
-                  period: candidates
-                  waits_for_notice: false
-                - began: "2026-06-21T01:00:29.678Z"
-                  ends: "2026-07-06T16:00:00Z"
-                  lacks_photos: false
-                  last_day: "2026-07-06"
-                  name:
-                    en: the meeting notice period
-                    zh: 会议公告期
-                  period: notice
-                  waits_for_notice: false
-                - began: "2026-07-08T01:00:29Z"
-                  ends: "2026-07-16T01:00:29Z"
-                  lacks_photos: false
-                  last_day: "2026-07-16"
-                  name:
-                    en: the voting period
-                    zh: 投票期
-                  period: vote_window
-                  waits_for_notice: false
                 record_access: public
                 roll:
-                  digest: 5ae53457f2ccca8046c47ff8a0d22903cf85c1bed19db339a1eb39aa7940c343
-                  masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:00:25.011Z"
+                  digest: d44da4da4c4aee57cc374c8d8856af4fb69f66ef3910e9ada86f0788c7436d60
+                  masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
+                  published_at: "2026-07-16T01:00:51.449Z"
                 round: 1
                 rules:
-                  digest: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
+                  digest: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
                   id: national
                   name: 全国
                 slip_by_sms: true
-                state: announced
+                state: open
                 state_name:
-                  en: announced
-                  zh: 会议公告
+                  en: open
+                  zh: 投票中
                 struck: []
                 takes_requests: true
                 text: ""
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
         "404":
           $ref: "#/components/responses/NotFound"
         "429":
@@ -31246,8 +31042,8 @@ paths:
             schema:
               $ref: "#/components/schemas/NewBallot"
             example:
-              ballot: "{\"election_uuid\":\"a5FvgLrp5JchHM9mUa6R4c\",\"election_hash\":\"zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ\",\"credential\":\"b48e00e4fdd1a6829d644c592a344ca287f7c0efa818295f68941d290d17a8e1\",\"answers\":[{\"choices\":[{\"alpha\":\"88de45b485671efff53350e7e4fc9687dd8a819e0a1adc3cfdf3a860faabf2ee\",\"beta\":\"f23d89bca5bd546194f4066e600b66be286be9721718c6d84784c0d56b3e285f\"},{\"alpha\":\"dbde71a3250efc7df9dd95a265617a5f007de19c019490ceb9dabb8290a5f5bb\",\"beta\":\"e52a33d6279cd459dd897b6a708993c0c3590be0db74fdbec2a05132e41445e3\"},{\"alpha\":\"a12e68e1869b3c9ddeb32c81b1721a98dac32a8932b85810ece4639583cda761\",\"beta\":\"56ba72b4121b6a18752ec491f56556dfd33dc82613ec376fa339555d3f3940e8\"},{\"alpha\":\"2a3a85d315587757edf4e76c27170c6192dc2d8fe6df92ee2390c47c33b692c0\",\"beta\":\"85ddf466bfff1152858c191a455a57056b778f3843a1422091b4b5173a2bfc95\"},{\"alpha\":\"e704d1bc35eb7f0a5d8a612ec97d658e313f90c1c1c0a036e4058a74c63262b9\",\"beta\":\"65edfa65a33f8a8893ffc6f5fea346d00e6eba77cc0d6500e31e5f8e91099503\"},{\"alpha\":\"6950ce573905a021159074805c8cf324b1ea763e5170b9f7e43b828cdb610113\",\"beta\":\"ba97077f9bbf4ac11666bbe1e79de2e5fa81f33d0397c7516ae925fb39c1a20d\"},{\"alpha\":\"5ec71c8a31f470083ecb7e5ac0c322ffc7ef32ee6835a26729fdbab2f773a876\",\"beta\":\"9255871bcd6d8496ecb6a0591bad654940f3c5520ba33f6d952da5333c627395\"}],\"individual_proofs\":[[{\"challenge\":\"5373022692110102199145024373449033716313758141896330018537632307734226204935\",\"response\":\"5561894070347140021682168693305091742539866269623997379481412992633156249939\"},{\"challenge\":\"2615824789271774604622063533919143626714886839503639077375572612506974327716\",\"response\":\"1487426040182898724098374912309772411986102028224151445937723665556818049038\"}],[{\"challenge\":\"2970227363256897192850576100237745685695229181848980415438118138764143780260\",\"response\":\"131771269448416405631591469013433008068478701882892840856473877065281795906\"},{\"challenge\":\"4156272262796448619434929998531392127780569403511528822714811312267365677579\",\"response\":\"1500242255627229657419686965580522467732118213619612953735000114315518695739\"}],[{\"challenge\":\"2483641752564480637632647041601010752097701335915986227839927795341861623419\",\"response\":\"2580277562662687106827021071272265823606669206144404967450707817248380318728\"},{\"challenge\":\"3340820517771714239974786209397934267590410566982964403999185224929422773148\",\"response\":\"4125415101123559721925962842754906264202074294422472047030107762646458513771\"}],[{\"challenge\":\"6586355229958721090569277891980464912278519556985250867666738655792141146748\",\"response\":\"2419648214807217589998613698056950768024417893268697553727931309211687684925\"},{\"challenge\":\"5902657070941382320796877315415563034957596264196649119985291984722347347225\",\"response\":\"3181432497624002145061621308062047975564050970131730863733582945530581811852\"}],[{\"challenge\":\"5817669951700036398877287606230298264941312821875531340336525300273660004785\",\"response\":\"5577599021694491223579001144801894738494194684598657108436004857569346405668\"},{\"challenge\":\"4662118544824176749248818434441737715519752594434385696833847746416314188131\",\"response\":\"5151413339869276264895976010973103232869265553825063951094621098042079391843\"}],[{\"challenge\":\"4661459142934775453426527594729187228287616244185831458704976129539276350012\",\"response\":\"5205198382277883226488029806329815014727239112736815238765815366977163873598\"},{\"challenge\":\"6170563143892297795842363189600140987984091005526317521439430371600323569416\",\"response\":\"6886650633509324084489339142871396003328782239004696918142685458088054739905\"}],[{\"challenge\":\"6521507438671664005372475738481112534542768177687156937008716005078058203829\",\"response\":\"4824760872095644201032895668415760042791770561186117273302333889342924720566\"},{\"challenge\":\"3482181367115132282106946733394464411440181200202420569908870234843699201232\",\"response\":\"679471361401125365291890336478935090888531110017799031368445471792068196847\"}]],\"overall_proof\":[{\"challenge\":\"6622600559011367348811011694790240216515788287536996375974912017209989392138\",\"response\":\"3692948370563975770929967230240361794387663520635290673657862418540712874837\"},{\"challenge\":\"1165063778655244592884766208041903002158537163197366540362536106938992908945\",\"response\":\"6396134766158597584252404944962510639222740119596200544733509924154949445916\"},{\"challenge\":\"3915063256603045260486623229575250597369090794678714875123539102162346640515\",\"response\":\"2867393633139499594375486058133360170960285944344798225769273653075760809403\"},{\"challenge\":\"6658572264348320109123967536731053511511935173555908519695774682559251250518\",\"response\":\"4191630267775726772075627301718249390857014101402738160550820529905774013881\"},{\"challenge\":\"4240338125549848127060560399203585359882094978399634469549018253527387256190\",\"response\":\"4154862169246163683210378472440335635271721774224364845827775244402044106796\"},{\"challenge\":\"6096042063147315160393062977694643637865914415952721943969364151150428879145\",\"response\":\"4223967334918166174779543881312906963613907456507616959983663640381156095715\"}],\"blank_proof\":[{\"challenge\":\"457444673678530841350954535788066788716538680923153434484663731234618536027\",\"response\":\"6159251190902883896770542442646633599660987295612020534982753390065490560848\"},{\"challenge\":\"280987993926916377197349078670903517277439243767906523664752204704867550667\",\"response\":\"1751534720626204311683737758909650174404493015173129551811613744318483438388\"}]}],\"signature\":{\"hash\":\"laaBwqe/Jnh9RYaFwDiOLjSOVPn8CINKVz5MLO5YMec\",\"proof\":{\"challenge\":\"3166458371067300571442275859955737687856922141524994052202981051233410519359\",\"response\":\"4639415280380744083423406722018954866577589750114513057673607700241450423934\"}}}"
-              hints: YXWDGUxuFo3BObk3GW/sFeDU123eWe6ym+s2IzgQ87b9hRkAgf1m1rvlsC7d7w2gkvxpKEHDR0qIINq8zpRBAaQbtnqyzh6jwk/jwgim5aEL9CoDh0ABkEF0at+InWB8kClFicxwlneVBjvj847K2hZPhbQWgzB9VTxb3Z8IX+0HJkXhPDECGV1/yrLEj1uOETaNneWZJ1pTxXerrJxUKlLnL0rpI1LSyPF7y+QxXRrAVDReBgdpHvFo5Cw54FOw1HrVBWrsJvvBwzAylhOpjXwhX+6GUWeG6m3vNvOjKLKIwasPaxoh8G0/EimM+SWKGT3XkEZWkgIgZWUR0+rJax0ZBzagoDQ55LmkcSXJJPXL0dMcVeHeV5oiup2cN81aK/8KAuSV0Zcvay2nlEIyc6innr+54CopZnQC203CrMFs+fAtdRIRA2TkyiViGDMjy8aMKZ2jK6biDQEyzoXTcEmxNN9pFVidNTEoQOB4dFx3AVHRPMl+CAxNlgy6L6xmuJSKAvh6bbltOoG/Cviu025L6rhdXipkap3/lmO4XHJFf11EFgy+UC3gHpcP0cm1EBIOjH8xieyn0sZQgqeNPAgDLj27Gp6vVjErl0jGmaPpy0qx/eGPy1TQwEkSRnAjoQILsl4k9OmcgD+2eCLv2PCFsMfVIDfd9aGRlYVHITPmNtQqFzIwVLDxV9fYNXqZ5FwbesSamU9crLwz4njvVHflBtFoPAAlq0MaOCQceM7WT8md+qL5Dy30c85Ka6gheU99QFf4JE98iUmgZkn3xXacHtcPzvb5aUsfxQDXRwzOXFDHsOaFlPifZWKEAGagOFo9D46IyPZMeTBJFLIcnwS7Az05kvy9luPP4gsW8qYtqaNqY/7dVPodMXCIpk6uxsq2/uVoErPPVeiWNoDAtXxbfX79YMc1c4LOGHxjzg4wUK8Xr1GHargZg+XFWiYSPnf8wHdH4ONkBcNBNwdv+BmeibSQSX1AN6gHrNNMYljt4aoD0wF/7g6hOwHBAFuwayynxuX7ABeXvMZeI9ilYkRlodpe+/+xkylrTnbN53zqTQQ9X/3ODD2dGs3oAn50wsAha0xe3wOCVznAGN/DaB318zL+MqF+i5iDGRVpOLJ3i/8Goqi/fCsBfGUjOMy1IbmKJY+rNDBzvo0D3lUCIyZRmzSA04kAspGwxoRmz5S+vqP1OInjhpNX9sbtBSIupZjtxzBKDwu5e5coizLngRjRGItdSIso34WBlx/4TW/i20jgqff87nqaHcujuqmPTkpmtkCwTSXoCv7CODCdNX12PI7i5eEbuak4rM4U1Z3oT8zmq1nlXfJJIpUYaj1uGKy2qsAfzLwi4WKOV0GwrVW5AGsGC98GFOxluZWwxU5IiaKlxrGPdT5dN+7kd8EOqiOrw3Q1GvQbSmICsMdX8XhpPlHcwbowOjuGi31W2+EjCWvdXnuSZwvjN8DFbFS9/qb4T03vNGSDwfl+UrWC+xvpmbzADpkkC4/yEw4zY74YIJLsuqL2HwON1de/xEn0v3QMQjxwFCqfZo99ovIiec9R6xDLnxId7GckLyRr7xPFC1ynTtArBsFto5OHgQcCaBDFmP/CWN1Oi4nABua9+a0k3es66G9vV/KUjOxOxrctB6/dzHQE51TisJMqNXJuA6YoD+niBSdYvO/WINLvLEH4lgSrbI4O084MRqOXVL06NRaWVKd8+/LKLcHMDYPghn52xdd9zrFWpTRu9DM1UvcHa6DC3YcWzRg4Mh76SbiLwCt32Fw9/8HM8538tIlqzAJVARnFEGiG+hiNe0FedOxIDGo3QHHUkGdejLUs4CtHht7h2tKiO24GpSIBBNCxnR2SAF71RIoZCRL2oNxp5QMZ7ISuaq0GYsvAbPuG6xtUB9syfO0FxzwJCYr2v7y5vXyn7CBersmo1elDxyl6qR3//dBcdgy/w+uUUq6NyU6pUZ8prKrElHqIZ8HiZ0TdZs5pbtxzezVMSDuqW2Ki0sPfemmEdbCUrK72WtAJVFkVF6uYo1yFAcji2vcaikV0eTEYA4XON9oSxYt2uHY94V29kUtBcmGTTLcEsN2ge5eLM9F+Gb/YRKqKvTas2oIrrOLlXTUyabqwOgrGjvSGfJ82FESbIGNhya5wUQlHiusMFdqlMpdAS1jAJom89H+12egZr/OLeWIZGJwuSeaQl3qnH1oNYTL2GiqhhIernQST1AwVR52JKofl2SnMB+At2fu0llHb2QXndXQtLmIbXZRSMGBrYBsqS9ppgn/yheCocaOmNn72O7LynM8sKNZv2kcsYOHvFO+exZK4+FAUhwDlvQW3S8LcjuleDAOGGDv0evm1u10vnm+BEZE5vGFi1ARkOCyL//BNqYGg4VWOTOcLIsvV77q2NTkyGF3V8S9pEeyfX5Tq+xQOfjpWF5OyTsilaZImZYF2i10WpHK4nh3ESA99Lj7WSRIbUpa3afE=
+              ballot: "{\"election_uuid\":\"e6qsxuRt6FhqaTXmwZsTyj\",\"election_hash\":\"f…"
+              hints: RzNHdrU3Ef17OvtTxJa450pbAiCU/8eLmeHCz8FsGs5w2TqrLwEuV2/avjVU…
         required: true
       responses:
         "201":
@@ -31257,18 +31053,11 @@ paths:
               schema:
                 $ref: "#/components/schemas/Receipt"
               example:
-                receipt: |
+                receipt: |-
                   yepiao/receipt/v1
-                  127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c
-                  zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ
-                  1
-                  47f992c654ae5b6c1d2bfd1a46a33f3bbe44087df09b917ead323a67a40d9bf5
-                  2+lFXrpqMqNIlYroc7olCn2KPhhaJXT2yNFXf+x73wE
-                  1783472431457
-                  {"credential":"b48e00e4fdd1a6829d644c592a344ca287f7c0efa818295f68941d290d17a8e1","index":1,"nonce":"6d8d72fea5ba0477d8ab40ffacd54c7d","sha256":"dbe9455eba6a32a348958ae873ba250a7d8a3e185a2574f6c8d1577fec7bdf01","time":1783472431457,"type":"ballot"}
-
-                  — 127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c 0puI3RpbvT4yh4/9dKUUQqgtbIc7AEnPqsLBAe3Yu45P4XjbaLBVNf0/HQkB1XEqkIClGYAcT8Yr6RQ8w1lbBYVQ3Q0=
-                tracker: 2+lFXrpqMqNIlYroc7olCn2KPhhaJXT2yNFXf+x73wE
+                  127.0.0.1:41997/e6qsxuRt6FhqaTXmwZsTyj
+                  fns…
+                tracker: NEQ4bmyU0L+4nONAm6IKdIjKFfskJjkZmEdFIVfDwsI
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -31304,7 +31093,7 @@ paths:
             - [`cast_in_flight`](/problems/cast_in_flight): Your ballot is being processed. Please wait a moment
             - [`voted_already`](/problems/voted_already): You have already voted, and the rules do not allow you to vote again
             - [`voted_on_paper`](/problems/voted_on_paper): You have already voted on paper, so you cannot vote online
-            - [`voting_ended`](/problems/voting_ended): Voting has ended
+            - [`voting_ended`](/problems/voting_ended): Voting has ended. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`voting_elsewhere`](/problems/voting_elsewhere): Local rules require online votes to be cast on the official platform. You can request a paper ballot here
             - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
@@ -31393,49 +31182,12 @@ paths:
                 - age_band: 60-69
                   building: 1栋
                   name: 丁文华
-                  occupation: 退休
-                  plans: 公共收益每季度公布。
-                  political_status: 群众
-                  resume: 2016年入住。
-                - age_band: 60-69
-                  building: 1栋
-                  name: 王秀兰
-                  occupation: 退休
-                  plans: 公共收益每季度公布。
-                  political_status: 群众
-                  resume: 2016年入住。
-                - age_band: 60-69
-                  building: 1栋
-                  name: 叶建国
-                  occupation: 退休
-                  plans: 公共收益每季度公布。
-                  political_status: 群众
-                  resume: 2016年入住。
-                - age_band: 60-69
-                  building: 1栋
-                  name: 刘桂英
-                  occupation: 退休
-                  plans: 公共收益每季度公布。
-                  political_status: 群众
-                  resume: 2016年入住。
-                - age_band: 60-69
-                  building: 1栋
-                  name: 李志强
-                  occupation: 退休
-                  plans: 公共收益每季度公布。
-                  political_status: 群众
-                  resume: 2016年入住。
-                - age_band: 60-69
-                  building: 1栋
-                  name: 赵小明
-                  occupation: 退休
-                  plans: 公共收益每季度公布。
-                  political_status: 群众
-                  resume: 2016年入住。
-                digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
+                  plans: 每季度公布账目。
+                  resume: 退休会计。
+                digest: 3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f
                 dismissed_forms: 0
                 dropped: []
-                published_at: "2026-06-11T01:00:28.872Z"
+                published_at: "2026-07-16T01:00:54.875Z"
                 rule: strokes
                 unchecked_forms: 0
                 undecided: []
@@ -31551,12 +31303,12 @@ paths:
             schema:
               $ref: "#/components/schemas/NewSession"
             example:
-              credential: b48e00e4fdd1a6829d644c592a344ca287f7c0efa818295f68941d290d17a8e1
-              nonce: 0000019f3f3f7499cbdd759b5c709bde94334623672cc8b365e1a11dc7dd607c
+              credential: 6b7ad1c2cb1effd4b2d1db30ebe0a94d4a1d686c89097623fda6c505b392d17f
+              nonce: 0000019f6d99136616e930ac336cc47fbeae9e5d5aea5ddb9a428ee810074d4a
               proof:
-                challenge: "6402979586616580201053365516752653413421125027441190630205626914885648421377"
-                response: "890613744263638198387550014835252777528678283590294991261071284485467413194"
-              serial: VKJHPW91
+                challenge: "2994640538024712623015501643483903360795344976184366902579808150512927840257"
+                response: "6454216546761006585918492532128643095271527708101220394618735632123585263497"
+              serial: SP2VFF6E
         required: true
       responses:
         "201":
@@ -31566,14 +31318,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastSession"
               example:
-                expires_at: "2026-07-08T01:30:31.082Z"
+                approved_at: "2026-07-16T01:00:52.405Z"
+                expires_at: "2026-07-17T01:30:56.386Z"
                 levels:
                 - sms
                 - witness
-                pairing: "8131"
+                - official
+                pairing: "4868"
                 paper_requested: false
                 revote: "no"
-                session: c1xzLs1xbhaXCiDUjLl80xh9c6-DM-uGilEQvSZxum8
+                session: PbgozuJHfyoFKGwODzpwpobG0KMA-DE4HhW0KbtMWJs
                 voter:
                   area: 7050
                   building: "1"
@@ -31659,6 +31413,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/CheckedPasses"
+            example:
+              passes:
+              - W1siMDE5ZjY4NzAtZDEzZi03OTg4LThhZTQtNWY4OGNlYmE2YzQ4IiwwXSwx…
+              session: PbgozuJHfyoFKGwODzpwpobG0KMA-DE4HhW0KbtMWJs
         required: true
       responses:
         "200":
@@ -31667,10 +31425,66 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/CastToken"
+              example:
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDki…
+                expires_at: "2026-07-17T01:10:56Z"
+                level: photo
+                renewable_until: "2026-07-17T01:40:56.453Z"
         "400":
           $ref: "#/components/responses/BadRequest"
+        "401":
+          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`."
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "403":
+          description: |-
+            - [`check_missing`](/problems/check_missing): No owner of this flat has a valid identity check saved on this phone. Take your ID card to a member of staff. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/public/polls/{poll}/cast-sessions/token`.
+            - [`second_approval_needed`](/problems/second_approval_needed): Without your slip, two staff members must each check you in person, by video or by phone. Please contact the staff. Send the `key` to `POST …/public/communities/{community}/owner/check-requests`. Two staff members then each send its `serial` to `POST …/check-requests/confirm`.
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`checks_not_offered`](/problems/checks_not_offered): Advance identity checks are not available for this poll. Show staff your ID when you vote, or vote on paper
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: |-
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
@@ -31701,9 +31515,9 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/TheSession"
+              $ref: "#/components/schemas/CastSessionId"
             example:
-              session: c1xzLs1xbhaXCiDUjLl80xh9c6-DM-uGilEQvSZxum8
+              session: LJgxiTQuzBYLQC7-xAdnv3hcr4t3UYs5J2uqYtas8qo
         required: true
       responses:
         "201":
@@ -31713,10 +31527,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastCodeSent"
               example:
-                challenge: enmf2tVrBCm19OV6lIp_KkoqfiK-hT0_ruL0UU9281Y
-                expires_at: "2026-07-08T01:10:31.135Z"
-                phone: 199****0001
-                sends_at: "2026-07-08T01:00:31.135Z"
+                challenge: Voh_go4luibUQLb4OC59YZ7uBIzl15UVqk7b0v-VTmU
+                expires_at: "2026-07-17T01:10:56.74Z"
+                phone: 199****0002
+                sends_at: "2026-07-17T01:00:56.74Z"
                 wait_seconds: 0
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -31814,10 +31628,10 @@ paths:
             schema:
               $ref: "#/components/schemas/SecondFactor"
             example:
-              challenge: enmf2tVrBCm19OV6lIp_KkoqfiK-hT0_ruL0UU9281Y
+              challenge: Voh_go4luibUQLb4OC59YZ7uBIzl15UVqk7b0v-VTmU
               level: sms
-              session: c1xzLs1xbhaXCiDUjLl80xh9c6-DM-uGilEQvSZxum8
-              typed: "191729"
+              session: LJgxiTQuzBYLQC7-xAdnv3hcr4t3UYs5J2uqYtas8qo
+              typed: "086350"
         required: true
       responses:
         "200":
@@ -31827,10 +31641,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastToken"
               example:
-                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDUifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiYjQ4ZTAwZTRmZGQxYTY4MjlkNjQ0YzU5MmEzNDRjYTI4N2Y3YzBlZmE4MTgyOTVmNjg5NDFkMjkwZDE3YThlMSIsInBvbGwiOiJhNUZ2Z0xycDVKY2hITTltVWE2UjRjIiwic2lkIjoiNDYyY2RkNGJmZGRlNzRlOWU2ZDI1MDgyMjg1YzE0N2NjNDViN2ZkZTE2NzFmMzdlYzlhN2YyNjllMjkzNGVjMiIsInNsaXAiOiIwMTllZTdiMS04MWIyLTc0MTQtOWU1NC0wOTFkODdhM2Y2ZGEiLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQzMSwiZXhwIjoxNzgzNDczMDMxfQ.ZWgRMnKMEXkfVnXUIR9gYjhoQyLyvoHj0eBY0ZFtylh4islvrFEvIQNWnPLZcyfpYT-BXARwhUcAZ9d4kQXdDg
-                expires_at: "2026-07-08T01:10:31Z"
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDki…
+                expires_at: "2026-07-17T01:10:56Z"
                 level: sms
-                renewable_until: "2026-07-08T01:40:31.427Z"
+                renewable_until: "2026-07-17T01:40:56.825Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -31945,7 +31759,9 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/TheSession"
+              $ref: "#/components/schemas/CastSessionId"
+            example:
+              session: iQxoHSVgLoFMbstt1DmDvMvxhJgJuwpMjXZfOJQuEqI
         required: true
       responses:
         "201":
@@ -31953,11 +31769,53 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Referred"
+                $ref: "#/components/schemas/RealNameLink"
+              example:
+                address: https://id.example.com/yepiao?reference=ksIqk2P5K6RVfgCYmb-3URWeLXJuCJfnxc-j3J37Ju0
+                expires_at: "2026-07-17T01:30:57.022Z"
         "400":
           $ref: "#/components/responses/BadRequest"
+        "401":
+          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/public/polls/{poll}/cast-sessions`."
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/public/polls/{poll}/cast-sessions` returns.
+            - [`recognised_already`](/problems/recognised_already): Your identity has already been verified
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: |-
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
@@ -31965,7 +31823,18 @@ paths:
         "422":
           $ref: "#/components/responses/UnprocessableContent"
         "429":
-          $ref: "#/components/responses/TooManyRequests"
+          description: |-
+            - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
+            - [`locked`](/problems/locked): Too many attempts. Try again later
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         default:
           $ref: "#/components/responses/OtherError"
       security:
@@ -31992,7 +31861,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/TheSession"
+              $ref: "#/components/schemas/CastSessionId"
         required: true
       responses:
         "200":
@@ -32041,12 +31910,12 @@ paths:
             schema:
               $ref: "#/components/schemas/Renewal"
             example:
-              credential: c3b1d4a4eb12b82c9655be496f44bb3e5fbff4f814cf6bfcbdc2b955300a60ef
-              nonce: 000001a2e77451642d541d51a4ed82a1b6ccef7bd019b91240593970768bacbc
+              credential: c2b0556a4e04902b7fd756ff49268adc5afc080e3f7ad61ac47a6d4561d864ee
+              nonce: 0000019f6d992238b2e45159c977f6fbd08895ab14858f742bbda2294c42ade1
               proof:
-                challenge: "4868925539728947908274161764220393419263575552941563254012590149305262142441"
-                response: "6281581368528828171509826051298917375118392045083267700864516971825782232812"
-              session: vA-6eLo1tXq8Y6zGAzw_zW3vcwBZvq_OjtOUBz4x8WY
+                challenge: "4296320486390705712299773913190044987812411779459407386427100042780539105644"
+                response: "4660482383592269755637191908059626835455318198722860448193266495788336345794"
+              session: iQxoHSVgLoFMbstt1DmDvMvxhJgJuwpMjXZfOJQuEqI
         required: true
       responses:
         "200":
@@ -32056,10 +31925,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastToken"
               example:
-                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDUifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiYzNiMWQ0YTRlYjEyYjgyYzk2NTViZTQ5NmY0NGJiM2U1ZmJmZjRmODE0Y2Y2YmZjYmRjMmI5NTUzMDBhNjBlZiIsInBvbGwiOiJ5ZVo2ZDFvaVdybWo2eExtM3N6cDZhIiwic2lkIjoiOTlhYzAxNWNjNjRmMjU1NzZlYWZiNThlZTE3OWY3NjlhNThjNzA3MmYwNTZmYzg0YjE2NzEwNDRlMzEzOWQ5MSIsInNsaXAiOiIwMWEyZTc3Mi00N2I1LTc2M2MtODlhMC00NTkwMzk3OWMzZGYiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTkxNzkzNjksImV4cCI6MTc5OTE3OTk2OX0.ZxmsIRHH7VFj9tVTN6_Q8OJEBbXoBQmQYtCMXKKbwpmCd9vYsPagBXylZCEd5psgSCO9uOMLSkPph7QPdks7Cw
-                expires_at: "2027-01-05T20:12:49Z"
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDki…
+                expires_at: "2026-07-17T01:11:00Z"
                 level: witness
-                renewable_until: "2027-01-05T20:42:46.632Z"
+                renewable_until: "2026-07-17T01:40:57.384Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -32165,7 +32034,7 @@ paths:
             text/plain:
               schema:
                 type: string
-              example: eyJhbGciOiJFZERTQSIsImtpZCI6InJVYzl1ZUhxdjdfTlliUkpHLU10Rnd2a3JlanRsM2N5bnpLMGRCOUJDcUEiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjIrandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiJjMTc4ZDBhNzY3ZWNmOTA5ODI2Y2I5MmNkNGM3ODE5YTQxNDU0MjE0OTQ1Y2JlNDQ5YzMzY2IzNzk3MTNhYTM5Iiwic2l6ZSI6MTJ9LCJleGFjdCI6ImYyZTBmYmMzNWMxMzRjYjkyMmZmNjkxZmYxMGRjMmFlOTc3MGI3YzYxZmY1ZWFmNjNhYmRjM2ZiNWU1ZjBmZWYiLCJmaWxlcyI6eyJhcmVhLmJlbCI6IjExNjZlYWY3YjJlZmNkMTZkNTA4ZTg4OWQ5NTgxOGM5Mzg3NjNlMzc1ODZiNGUzMjlhNGY1ZjQxMGI0NTRiMmEiLCJiYWxsb3RzLmpzb25sIjoiYTY5MjExYzE2OTM5ZThhZmY0NTAxMGIzNmU1MmIyNjgyY2ZkOWU0OTM5NGZiNDg1MzYxNDliZTFmNGE0NDFhMyIsImNhc3QuanNvbmwiOiJiMDY2YzU4MjhiNTU2ZjViZDJkNDJlMzA3YjNiYTdlM2NlMTgzOGQ2NzkxNDJlYzIzOWJjMThjNTg3MzAzMjc5IiwiY2hlY2twb2ludCI6IjU1YzY5NzgzZjlmMzRiZDBjOWJmOTRlMjk3Y2UxMzI1N2MyYjIyNmUwN2M4ODczNWE1ZjlhYzU2YTA5Yzg0OGIiLCJjbG9zaW5nLmpzb24iOiIzMGZlY2FlZDMwYTZiNWIzOGJhZDBiMGVjZGIxNTVmOTQwZmMwNjQ0M2I1M2M5Y2Y3ZjQ3MDI2MTBkYjZlYjc3IiwiZXhhY3QvYXBwcm92YWxzLmp3cyI6ImVlNDQzNTY2ZGUwYzg0Y2Y3YWM4NGVjNWY3YjdmNGZlNGM4M2UxYWMwODY3NTlkZmI0Y2Y3N2RkMTI3NDBhZDQiLCJleGFjdC9zdHJvbmcvMS5qc29uIjoiYjllZDkzMWI1YThjNDA1MTQxOWUyMzNlZWJmN2M2MTBmMzI2MjA4Y2ExN2UyMThmZjI4YTIyNmUzN2MzNjUxMSIsImV4YWN0L3N0cm9uZy8zLmpzb24iOiJmZjcyMDNkYjc2ZmE1ZGM1Y2YwNDQ5MjMxZWJmYmY4MGZiZGU0ODFlOTgyMTBhYjYxMWU2Yjc2Yzk1NDg4MDBhIiwibG9nLmpzb25sIjoiOTBmOThjZDJjNWFiMWFlN2I0MjFiMTM4NWExNmRiN2UyNzM1NmJkMGMzZDU5ZDg5ZGEzYzg0NTQ3NDZlZDlkNSIsIm9wZW5pbmcuanNvbiI6ImVjODhkZTU1ZDk4NmIwYzcyM2MzYzdhYjRlMmQwNmM5MDQxZGVhYWNmYmQ0YjY4NWJjM2EzMTUyNGM4NDhlZjIiLCJwYWNrYWdlLmpzb24iOiJlOTVhMzVlZDBkZTAxMDA3NDA1MTEyNjE2ZDljYTJkOTVmN2JhODM3ZjlhNGVhMDAxMzY3YTBlNjQyYzMxZjQ5IiwicGFwZXIuanNvbiI6Ijg1ZDBlMWI1ZmRkY2FkYzAzNzdiY2I1ZWMxOWRlZTA5NmUzZmM1YjZiYTg5Yzc1OTBiOTFjY2QxYjg2NmNlMTkiLCJwZW9wbGUuYmVsIjoiMWVkYjNkYzIzMTE0YzYxZTUzNTcwYzVjMGZiNmQ3NmZmM2I0ZjgxOTFkYzc4MTA0YWU4NzY4ZTY1MTgyMzc4NCIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiOGMwMjkxOTQ3NDIzM2Y1NzVhMDhmYTc2NWI1ZTFmNDM3ZjczYzM2MzkwNzMyZTYyMmY3NzljZmIyYTMzNzFlMSIsInN0cm9uZy8xLmpzb24iOiI0NjQ2NmUxMDNiMjk5MGFkYjQ4ODA2NDQ4ZWYxNDQ0ODVkZGY1M2E5NWVjY2E1ZjYyN2EwOWY2YTA5M2MzYmI3Iiwic3Ryb25nLzMuanNvbiI6IjkxMTg2MzgyNWU4ZTA5OTYxY2U0N2JiZmU2OTA2NTkxYjA0NGIyOGVjODQzZWQ1ZWZhMTZkMjAyYmIxMDllZDYiLCJ0dXJub3V0Lmpzb24iOiI3Yjc2ZmY2MmEyZDk3NjU0N2NlMmFhYjkyZWYzMGZkMjI2OTAwODJmZWQ4YWZhZjNjYWFhNWE3MmUwYTBhZTg1In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYV9yYW5nZSI6eyJsZWFzdCI6NTQ5MDAsIm1vc3QiOjU0OTAwfSwicGVvcGxlIjo3fSwiZWxlY3Ryb25pYyI6eyJwZW9wbGUiOjd9LCJuYW1lIjoi5LiB5paH5Y2OIiwicGFwZXIiOnsicGVvcGxlIjowfX0seyJib3RoIjp7ImFyZWFfcmFuZ2UiOnsibGVhc3QiOjU0OTAwLCJtb3N0Ijo1NDkwMH0sInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsicGVvcGxlIjo3fSwibmFtZSI6IueOi-engOWFsCIsInBhcGVyIjp7InBlb3BsZSI6MH19LHsiYm90aCI6eyJhcmVhX3JhbmdlIjp7ImxlYXN0Ijo1NDkwMCwibW9zdCI6NTQ5MDB9LCJwZW9wbGUiOjd9LCJlbGVjdHJvbmljIjp7InBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYV9yYW5nZSI6eyJsZWFzdCI6NTQ5MDAsIm1vc3QiOjU0OTAwfSwicGVvcGxlIjo3fSwiZWxlY3Ryb25pYyI6eyJwZW9wbGUiOjd9LCJuYW1lIjoi5YiY5qGC6IuxIiwicGFwZXIiOnsicGVvcGxlIjowfX0seyJib3RoIjp7ImFyZWFfcmFuZ2UiOnsibGVhc3QiOjU0OTAwLCJtb3N0Ijo1NDkwMH0sInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsicGVvcGxlIjo3fSwibmFtZSI6IuadjuW_l-W8uiIsInBhcGVyIjp7InBlb3BsZSI6MH19LHsiYm90aCI6eyJhcmVhX3JhbmdlIjp7ImxlYXN0IjowLCJtb3N0IjowfSwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7InBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7InBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7InBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7InBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4gQ2FuZGlkYXRlcyB3aXRoIGVxdWFsIHZvdGVzIGFyZSByYW5rZWQgYnkgYXJlYS4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAguW-l-elqOS6uuaVsOebuOWQjOeahO-8jOaMiemdouenr-aOkuWQjeOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggYXQgbGVhc3QgNTQ5IG3CsiBpbiBmYXZvdXIsIGEgbWFqb3JpdHkgb2YgYm90aCBvd25lcnMgYW5kIGFyZWE6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuS4geaWh-WNjuW-l-WIsCA3IOS6uuOAgemdouenr-S4jeWwkeS6jiA1NDkg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IueOi-engOWFsDogNyBvd25lcnMgd2l0aCBhdCBsZWFzdCA1NDkgbcKyIGluIGZhdm91ciwgYSBtYWpvcml0eSBvZiBib3RoIG93bmVycyBhbmQgYXJlYTogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi546L56eA5YWw5b6X5YiwIDcg5Lq644CB6Z2i56ev5LiN5bCR5LqOIDU0OSDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5Y-25bu65Zu9OiA3IG93bmVycyB3aXRoIGF0IGxlYXN0IDU0OSBtwrIgaW4gZmF2b3VyLCBhIG1ham9yaXR5IG9mIGJvdGggb3duZXJzIGFuZCBhcmVhOiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp6_kuI3lsJHkuo4gNTQ5IOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggYXQgbGVhc3QgNTQ5IG3CsiBpbiBmYXZvdXIsIGEgbWFqb3JpdHkgb2YgYm90aCBvd25lcnMgYW5kIGFyZWE6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuWImOahguiLseW-l-WIsCA3IOS6uuOAgemdouenr-S4jeWwkeS6jiA1NDkg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuadjuW_l-W8ujogNyBvd25lcnMgd2l0aCBhdCBsZWFzdCA1NDkgbcKyIGluIGZhdm91ciwgYSBtYWpvcml0eSBvZiBib3RoIG93bmVycyBhbmQgYXJlYTogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5p2O5b-X5by65b6X5YiwIDcg5Lq644CB6Z2i56ev5LiN5bCR5LqOIDU0OSDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi6LW15bCP5piOOiAwIG93bmVycyBpbiBmYXZvdXIsIHdoaWNoIGlzIG5vdCBhIG1ham9yaXR5OiBub3QgZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi6LW15bCP5piO5b6X5YiwIDAg5Lq65ZCM5oSP77yM5Lq65pWw5pyq6L-H5Y2K5pWw77yM5pyq5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn1dLCJ0aXRsZSI6IumAieS4vuS4muS4u-WnlOWRmOS8muWnlOWRmCIsInR1cm5vdXQiOnsiYm90aCI6eyJibGFuayI6eyJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7InBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7InBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJwZW9wbGUiOjd9fSwicGFwZXIiOnsiYmxhbmsiOnsicGVvcGxlIjowfSwiaW52YWxpZCI6eyJwZW9wbGUiOjB9LCJ0b3RhbCI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwidmFsaWQiOnsicGVvcGxlIjowfX19LCJ0eXBlIjoiY29tbWl0dGVlIn1dLCJvcmlnaW4iOiIxMjcuMC4wLjE6NDA3ODkvYTVGdmdMcnA1SmNoSE05bVVhNlI0YyIsInBhcnRpY2lwYXRpb24iOnsiYXNzaXN0ZWQiOnsicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJwZW9wbGUiOjd9LCJlbnRpdGxlZCI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwicGFwZXIiOnsicGVvcGxlIjowfSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwicGhpIjoiemtNZnd2RXE1NC9PM0l5YUV5Vm9nS0JOZUtIak5wa3FYcGQzRUpIS2hxUSIsInJvbGwiOnsicGFya2luZ19jb3VudHMiOmZhbHNlLCJ3aXRoX3BhcmtpbmciOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sIndpdGhvdXRfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fX0sInJ1bGVzIjoiOGMwMjkxOTQ3NDIzM2Y1NzVhMDhmYTc2NWI1ZTFmNDM3ZjczYzM2MzkwNzMyZTYyMmY3NzljZmIyYTMzNzFlMSIsInV1aWQiOiJhNUZ2Z0xycDVKY2hITTltVWE2UjRjIn0.ABDwvlRJQOeZ2XH3Z7yy4IVhqCTEYsWaven9RH3PyINVXTMI1t2pkBtgsx9_6drbsz9gSEQ8GypOR6__Slu4BA
+              example: eyJhbGciOiJFZERTQSIsImtpZCI6IlZsSHlTUGRwS19BRVFhUWlMUExORk9q…
         "400":
           $ref: "#/components/responses/BadRequest"
         "403":
@@ -32182,7 +32051,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for, and `calls` in `GET …/polls/{poll}/road` lists the calls that it needs.
           headers:
             Yepiao-Request:
               schema:
@@ -32252,8 +32121,8 @@ paths:
               schema:
                 $ref: "#/components/schemas/Challenge"
               example:
-                expires_at: "2026-07-08T01:02:31.065Z"
-                nonce: 0000019f3f3f7499cbdd759b5c709bde94334623672cc8b365e1a11dc7dd607c
+                expires_at: "2026-07-17T01:02:56.358Z"
+                nonce: 0000019f6d99136616e930ac336cc47fbeae9e5d5aea5ddb9a428ee810074d4a
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
@@ -32311,17 +32180,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/CountShown"
               example:
-                poll: a5FvgLrp5JchHM9mUa6R4c
+                poll: e6qsxuRt6FhqaTXmwZsTyj
                 stage: voting
                 threshold: 2
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
                 trustees:
                 - name: 街道办事处
                   place: 1
-                - name: 社区居民委员会
-                  place: 2
-                - name: 业主代表
-                  place: 3
         "404":
           $ref: "#/components/responses/NotFound"
         "429":
@@ -32362,10 +32227,10 @@ paths:
                 keys:
                 - alg: EdDSA
                   crv: Ed25519
-                  kid: rUc9ueHqv7_NYbRJG-MtFwvkrejtl3cynzK0dB9BCqA
+                  kid: VlHySPdpK_AEQaQiLPLNFOj4xxl1kwfN5tXnI6S5bA4
                   kty: OKP
                   use: sig
-                  x: nL1stPaodS8KYay5KVvW-diquTjgyKZjDh0t44bvPcQ
+                  x: RuiSl4ASgxSRuwMgMreDuhGmcgkPHmsf05sIP2nI98M
         "404":
           $ref: "#/components/responses/NotFound"
         "429":
@@ -32396,11 +32261,11 @@ paths:
               schema:
                 type: string
               example: |
-                127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c
+                127.0.0.1:41997/e6qsxuRt6FhqaTXmwZsTyj
                 2
-                1+LZVYprAWAf+/9hkjk59HsT4suX12+oE/6JwD0WrDI=
+                S6mF6FTX8gdhZ7Ma7RaRzsXL34U47HmucpDhFb5e0jQ=
 
-                — 127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c OH+HVGCInZ/chzaWSUCa4MuvbjUKHxOhuYu53XIG7EE9rXAxrIrm2EsR9Y9aNYKcL7dbuBpoUH2qbSLpHW+QwqWCDgQ=
+                — 127.0.0.1:41997/e6qsxuRt6FhqaTXmwZsTyj Y0eRMtlfWwyzLkQ/+iqcegunFHNlGqTxc1S7UQ6n34KuUvIoRbBHfUGPkKejBpYS8tN6VEckJdvPzd+wUxUA9M5FpA0=
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
@@ -32601,9 +32466,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proof"
               example:
-                leaf: 47f992c654ae5b6c1d2bfd1a46a33f3bbe44087df09b917ead323a67a40d9bf5
+                leaf: 05ef934fa64b35cfdf5f26fc89233cf18d4602cbf696a276396e3a5013b10408
                 proof:
-                - cb8b2e1d84abaa6da1ce2360fc67079e79afef6485d7c3e764ed7adc85d1093b
+                - 58117bc2af02f0c409c99ac393a5fcaf2911cb96cb1d95a97a68bf4e400acd56
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -32734,19 +32599,16 @@ paths:
             schema:
               $ref: "#/components/schemas/SelfNomination"
             example:
-              challenge: VplpAKwsEBgWnfQaNxdH7fb0P4XS4kwCeZBj2q3B8lU
-              code: "087128"
+              challenge: 7taGPmVy3IWkftfEb43f6_iGz2m3rl6PHlf3euSZyWU
+              code: "163526"
               form:
                 birth:
-                  month: 5
+                  month: 2
                   year: 1960
-                education: 大专
-                occupation: 退休
-                plans: 公共收益每季度公布。
+                plans: 每季度公布账目。
                 pledged: true
-                political_status: 群众
                 publishable: true
-                resume: 2016年入住。
+                resume: 退休会计。
                 sex: female
                 statements:
                   dishonest_or_convicted: false
@@ -32754,10 +32616,10 @@ paths:
                   owes_maintenance_fund: false
                   owes_property_fee: false
                   serves_property_company: false
-              name: 丁文华
+              name: 陈玉梅
               unit:
                 building: "1"
-                room: "101"
+                room: "302"
                 stair: "1"
         required: true
       responses:
@@ -32768,16 +32630,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/NominationMade"
               example:
-                id: 019eb431-d7ce-7b62-8c42-09310ae9f948
-                number: V33R-8ASQ
-                secret: qlYg-QnD-JTgVyoFZE-HSZ9nBs2RHNjtjNQjhFczwe0
+                id: 019f6870-d6ee-7151-ae8f-3799140e6ffe
+                number: HBMH-BW53
+                secret: 71hvLzjbngk__UZfg2aCDqt8u9rGcVqWSe8MnhrzJYI
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`.
             - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
             - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
@@ -32855,12 +32717,12 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/WhoNominates"
+              $ref: "#/components/schemas/NominationCodeRequest"
             example:
-              name: 丁文华
+              name: 陈玉梅
               unit:
                 building: "1"
-                room: "101"
+                room: "302"
                 stair: "1"
         required: true
       responses:
@@ -32871,15 +32733,15 @@ paths:
               schema:
                 $ref: "#/components/schemas/CodeSent"
               example:
-                challenge: VplpAKwsEBgWnfQaNxdH7fb0P4XS4kwCeZBj2q3B8lU
-                expires_at: "2026-06-11T01:10:25.466Z"
+                challenge: 7taGPmVy3IWkftfEb43f6_iGz2m3rl6PHlf3euSZyWU
+                expires_at: "2026-07-16T01:10:53.09Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`.
             - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
           headers:
@@ -32953,15 +32815,12 @@ paths:
             example:
               form:
                 birth:
-                  month: 5
+                  month: 2
                   year: 1960
-                education: 大专
-                occupation: 退休
-                plans: 公共收益每季度公布。
+                plans: 每季度公布账目。
                 pledged: true
-                political_status: 群众
                 publishable: true
-                resume: 2016年入住。
+                resume: 退休会计。
                 sex: female
                 statements:
                   dishonest_or_convicted: false
@@ -32983,16 +32842,16 @@ paths:
               schema:
                 $ref: "#/components/schemas/NominationMade"
               example:
-                id: 019f6870-a224-74d9-8984-3854fd1513c4
-                number: B0W4-P5B2
-                secret: TnerFYrj5BIGQo-dCufvXv1EdZ0eVgf2TUFSb6U06ps
+                id: 019f6870-d505-7b5f-8073-43e4726cffc5
+                number: 2FPZ-CFPS
+                secret: 8DbU1S6L2NgYPXSEE74wYkSTLsuIBArICWc6WIFjg-8
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`.
             - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
             - [`forms_full`](/problems/forms_full): Too many nomination forms are waiting for review. Try a different internet connection, or take your ID card to a staff member and fill in a paper form
@@ -33486,11 +33345,11 @@ paths:
             application/json:
               schema: {}
               example:
-                credential_authority: yepiao/opening/v1:ec88de55d986b0c723c3c7ab4e2d06c9041deaacfbd4b685bc3a31524c848ef2
+                credential_authority: yepiao/opening/v1:a285139ccfd9de6b21d85748f1183e3ec84a2a3b011d35cd0a89b7a5268b30d1
                 description: ""
                 group: Ed25519
-                name: 青竹园小区第一次业主大会会议
-                public_key: aa199ecc830a6078eb6ee4f006c08000bbfbfb1ad308cc1469e29f1cbaa9a689
+                name: 第一次业主大会会议
+                public_key: c1cfcff6366d139185f952febd1566630d053bcb559a9b4dc9f8e369a42f91c5
                 questions:
                 - answers:
                   - 丁文华
@@ -33498,12 +33357,12 @@ paths:
                   - 叶建国
                   - 刘桂英
                   - 李志强
-                  - 赵小明
+                  - 陈玉梅
                   blank: true
                   max: 5
                   min: 1
                   question: 选举业主委员会委员
-                uuid: a5FvgLrp5JchHM9mUa6R4c
+                uuid: e6qsxuRt6FhqaTXmwZsTyj
                 version: 1
         "401":
           description: |-
@@ -33846,7 +33705,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for, and `calls` in `GET …/polls/{poll}/road` lists the calls that it needs.
           headers:
             Yepiao-Request:
               schema:
@@ -33967,30 +33826,30 @@ paths:
                 $ref: "#/components/schemas/PollResult"
               example:
                 annulled: []
-                certificate_digest: 622b1c29d48f28d635900a04a10920d1f0b7a930f405f7d8b2a3a5b591d241fa
+                certificate_digest: 7c3dfd294ccc45a6a773086437c402bb1f55d6e7f94cb2123f0bf3679abdde84
                 certified:
                   checkpoint:
-                    root: c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39
-                    size: 12
+                    root: ee49fa0e819e62bb593986d48676e395bfed0ee0078c4aafe25ddb5c742df7a4
+                    size: 13
                   files:
-                    area.bel: 1166eaf7b2efcd16d508e889d95818c938763e37586b4e329a4f5f410b454b2a
-                    ballots.jsonl: a69211c16939e8aff45010b36e52b2682cfd9e49394fb48536149be1f4a441a3
-                    cast.jsonl: b066c5828b556f5bd2d42e307b3ba7e3ce1838d679142ec239bc18c587303279
-                    checkpoint: 55c69783f9f34bd0c9bf94e297ce13257c2b226e07c88735a5f9ac56a09c848b
-                    closing.json: 30fecaed30a6b5b38bad0b0ecdb155f940fc06443b53c9cf7f4702610db6eb77
-                    exact/approvals.jws: ee443566de0c84cf7ac84ec5f7b7f4fe4c83e1ac086759dfb4cf77dd12740ad4
-                    exact/strong/1.json: b9ed931b5a8c4051419e233eebf7c610f326208ca17e218ff28a226e37c36511
-                    exact/strong/3.json: ff7203db76fa5dc5cf0449231ebfbf80fbde481e98210ab611e6b76c9548800a
-                    log.jsonl: 90f98cd2c5ab1ae7b421b1385a16db7e27356bd0c3d59d89da3c8454746ed9d5
-                    opening.json: ec88de55d986b0c723c3c7ab4e2d06c9041deaacfbd4b685bc3a31524c848ef2
-                    package.json: e95a35ed0de01007405112616d9ca2d95f7ba837f9a4ea001367a0e642c31f49
-                    paper.json: 85d0e1b5fddcadc0377bcb5ec19dee096e3fc5b6ba89c7590b91ccd1b866ce19
-                    people.bel: 1edb3dc23114c61e53570c5c0fb6d76ff3b4f8191dc78104ae8768e651823784
-                    roll.json: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                    rules.toml: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
-                    strong/1.json: 46466e103b2990adb48806448ef144485ddf53a95ecca5f627a09f6a093c3bb7
-                    strong/3.json: 911863825e8e09961ce47bbfe6906591b044b28ec843ed5efa16d202bb109ed6
-                    turnout.json: 7b76ff62a2d976547ce2aab92ef30fd22690082fed8afaf3caaa5a72e0a0ae85
+                    area.bel: fd9ec39bab027c6855b53c9ffc302251ec52e32bb1b7d45d883fe7e1542462e7
+                    ballots.jsonl: 7385e5f8ae0d8fd16f1c972aae77ec5c0bd2e916849d76f64a8c767c546d468d
+                    cast.jsonl: 9a77da70a802ab633d2c788c020d1ce827565eb7701a8f1625e0f72f04d72bfc
+                    checkpoint: 342908719871663997e2e4957d3caad6fe18617252d06d2d368495a0be15dbe0
+                    closing.json: cc0329629c742372166924eccf2f8941a617958cbbec6d169646443eed9d11fe
+                    exact/approvals.jws: 4c0364bad38e7fb9bc7e530419d4b61bdaa35fdea1ab34ef1b753c58fcb8246b
+                    exact/strong/1.json: 23f707ed62ee2457d25d25756cb97b670cc3256429c4a44ea865624202c0c700
+                    exact/strong/3.json: cb61fc8da578668212d697ea58651d4c7ad56f03240bc299d2406d92f529ae91
+                    log.jsonl: ca23010bad9ba9ec696b545bd88fa2e59fc42916654cab615fa2dbbecc4d5300
+                    opening.json: a285139ccfd9de6b21d85748f1183e3ec84a2a3b011d35cd0a89b7a5268b30d1
+                    package.json: 8d0b46cbdbe62498e1a6cb26e55969437672eadc161fd9c85f6ef2dbff934838
+                    paper.json: 59245c6d70b945002da66d03ac1516ad3be4aad2130e8be0e0e996c3c80ef341
+                    people.bel: d298ffe0a1d1bc7b1048a974e01089f1cef6fbd2f929ae9e17a9d93e5b342304
+                    roll.json: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
+                    rules.toml: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
+                    strong/1.json: b88feb82a9413e8310ed54bbe23dc8c60b64e7976f1ecbc43685b907a74af903
+                    strong/3.json: a124c3c3cebaba22bf4e1407cf01629650e97dc09894d5300ad844bedffd63a1
+                    turnout.json: d2f9d3c5f38ecd4bf266af2ec5238c9505a0c712cdd259a311e77629b6b81782
                   items:
                   - alternate_places: 0
                     alternates: []
@@ -33998,74 +33857,16 @@ paths:
                     elected:
                     - name: 丁文华
                       position: 0
-                    - name: 王秀兰
-                      position: 1
-                    - name: 叶建国
-                      position: 2
-                    - name: 刘桂英
-                      position: 3
-                    - name: 李志强
-                      position: 4
                     least: 5
                     options:
                     - both:
                         area_range:
-                          least: 54900
-                          most: 54900
-                        people: 7
+                          least: 63800
+                          most: 63800
+                        people: 8
                       electronic:
-                        people: 7
+                        people: 8
                       name: 丁文华
-                      paper:
-                        people: 0
-                    - both:
-                        area_range:
-                          least: 54900
-                          most: 54900
-                        people: 7
-                      electronic:
-                        people: 7
-                      name: 王秀兰
-                      paper:
-                        people: 0
-                    - both:
-                        area_range:
-                          least: 54900
-                          most: 54900
-                        people: 7
-                      electronic:
-                        people: 7
-                      name: 叶建国
-                      paper:
-                        people: 0
-                    - both:
-                        area_range:
-                          least: 54900
-                          most: 54900
-                        people: 7
-                      electronic:
-                        people: 7
-                      name: 刘桂英
-                      paper:
-                        people: 0
-                    - both:
-                        area_range:
-                          least: 54900
-                          most: 54900
-                        people: 7
-                      electronic:
-                        people: 7
-                      name: 李志强
-                      paper:
-                        people: 0
-                    - both:
-                        area_range:
-                          least: 0
-                          most: 0
-                        people: 0
-                      electronic:
-                        people: 0
-                      name: 赵小明
                       paper:
                         people: 0
                     readings:
@@ -34075,21 +33876,6 @@ paths:
                         - carried: true
                           standing:
                             people: above
-                        - carried: true
-                          standing:
-                            people: above
-                        - carried: true
-                          standing:
-                            people: above
-                        - carried: true
-                          standing:
-                            people: above
-                        - carried: true
-                          standing:
-                            people: above
-                        - carried: false
-                          standing:
-                            people: below
                         elected:
                         - 0
                         - 1
@@ -34101,8 +33887,8 @@ paths:
                           people: above
                         ties: []
                         took_part:
-                          area: 54900
-                          people: 7
+                          area: 63800
+                          people: 8
                         verdict: complete
                       otherwise:
                         alternates: []
@@ -34110,21 +33896,6 @@ paths:
                         - carried: true
                           standing:
                             people: above
-                        - carried: true
-                          standing:
-                            people: above
-                        - carried: true
-                          standing:
-                            people: above
-                        - carried: true
-                          standing:
-                            people: above
-                        - carried: true
-                          standing:
-                            people: above
-                        - carried: false
-                          standing:
-                            people: below
                         elected:
                         - 0
                         - 1
@@ -34136,27 +33907,13 @@ paths:
                           people: above
                         ties: []
                         took_part:
-                          area: 54900
-                          people: 7
+                          area: 63800
+                          people: 8
                         verdict: complete
                     seats: 5
                     sentences:
-                    - en: "7 owners with 549.00 m² took part of 8 owners with 638.00 m², both more than two thirds: the vote is valid (Civil Code, article 278)."
-                      zh: 参加表决的业主 7 人、面积 549.00 ㎡（全体 8 人、面积 638.00 ㎡），都超过三分之二，表决有效（民法典第二百七十八条）。
-                    - en: 5 elected for 5 seats. Candidates with equal votes are ranked by area.
-                      zh: 应选 5 人，当选 5 人。得票人数相同的，按面积排名。
-                    - en: "丁文华: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278)."
-                      zh: 丁文华得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。
-                    - en: "王秀兰: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278)."
-                      zh: 王秀兰得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。
-                    - en: "叶建国: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278)."
-                      zh: 叶建国得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。
-                    - en: "刘桂英: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278)."
-                      zh: 刘桂英得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。
-                    - en: "李志强: 7 owners with at least 549 m² in favour, a majority of both owners and area: elected (Civil Code, article 278)."
-                      zh: 李志强得到 7 人、面积不少于 549 ㎡同意，都过半数，当选（民法典第二百七十八条）。
-                    - en: "赵小明: 0 owners in favour, which is not a majority: not elected (Civil Code, article 278)."
-                      zh: 赵小明得到 0 人同意，人数未过半数，未当选（民法典第二百七十八条）。
+                    - en: "8 owners with 638.00 m² took part of 8 owners with 638.00 m², both more than two thirds: the vote is valid (Civil Code, article 278)."
+                      zh: 参加表决的业主 8 人、面积 638.00 ㎡（全体 8 人、面积 638.00 ㎡），都超过三分之二，表决有效（民法典第二百七十八条）。
                     title: 选举业主委员会委员
                     turnout:
                       both:
@@ -34168,7 +33925,7 @@ paths:
                           area: 63800
                           people: 8
                         valid:
-                          people: 7
+                          people: 8
                       electronic:
                         blank:
                           people: 0
@@ -34178,7 +33935,7 @@ paths:
                           area: 63800
                           people: 8
                         valid:
-                          people: 7
+                          people: 8
                       paper:
                         blank:
                           people: 0
@@ -34190,21 +33947,21 @@ paths:
                         valid:
                           people: 0
                     type: committee
-                  origin: 127.0.0.1:40789/a5FvgLrp5JchHM9mUa6R4c
+                  origin: 127.0.0.1:41997/e6qsxuRt6FhqaTXmwZsTyj
                   participation:
                     assisted:
                       people: 0
                     electronic:
-                      people: 7
+                      people: 8
                     entitled:
                       area: 63800
                       people: 8
                     paper:
                       people: 0
                     took_part:
-                      area: 54900
-                      people: 7
-                  phi: zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ
+                      area: 63800
+                      people: 8
+                  phi: fnsINffVe6EjqfqcJCeo2uNhqH5/jAmPWzoSzoFozP8
                   roll:
                     parking_counts: false
                     with_parking:
@@ -34213,47 +33970,45 @@ paths:
                     without_parking:
                       area: 63800
                       people: 8
-                  rules: 8c02919474233f575a08fa765b5e1f437f73c36390732e622f779cfb2a3371e1
-                comments_until: "2026-07-23T16:00:00Z"
-                counted_at: "2026-07-16T01:00:38.017Z"
+                  rules: f6dcbc50f004703197e2af7a102d3737c7ecd25c26ec12c5ade6ce3bbf99317f
+                comments_until: "2026-08-03T16:00:00Z"
+                counted_at: "2026-07-25T01:01:08.979Z"
                 disclosure:
-                  clean: true
+                  clean: false
                   could_change: false
                   items_in_doubt: []
-                  level: fact
+                  level: warning
                   lines:
-                  - en: No ballots are uncounted or disputed, and no legal period was shortened.
-                    level: fact
-                    with_figures: true
-                    zh: 没有未计入或有争议的选票，各项期限没有缩短。
+                  - en: Photos of the meeting notice were missing when voting began,…
+                    level: warning
+                    with_figures: false
+                    zh: 投票开始时，会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。理由：“试用，结果不作数。”
                 edition: public
+                headline_warning:
+                  en: Legal period shortened
+                  zh: 法定期限不足
+                id_methods:
+                - ballots: 6
+                  level: sms
                 items:
                 - area_check: implied
                   status: complete
                   winners:
                   - name: 丁文华
                     position: 0
-                  - name: 王秀兰
-                    position: 1
-                  - name: 叶建国
-                    position: 2
-                  - name: 刘桂英
-                    position: 3
-                  - name: 李志强
-                    position: 4
                 objections_unanswered: 0
-                poll: a5FvgLrp5JchHM9mUa6R4c
-                published_at: "2026-07-16T01:00:38.229Z"
-                record_digest: a957dd6ff4c0bb86224bb63dee7b7fc48ff4bc7dc671a347c5fbaa4ae936bd2b
+                poll: e6qsxuRt6FhqaTXmwZsTyj
+                published_at: "2026-07-25T01:01:09.374Z"
+                record_digest: 10f81b6661c49359d6a36a8aaab7e9801fa0b4168cf9864c865c4e32c9264b17
                 rulings: []
                 state: published
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for, and `calls` in `GET …/polls/{poll}/road` lists the calls that it needs.
           headers:
             Yepiao-Request:
               schema:
@@ -34809,17 +34564,17 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/OfAll"
+                $ref: "#/components/schemas/PollTurnout"
               example:
-                area_is_rounded: false
+                area_is_rounded: true
                 quorum_reached: true
                 turnout:
                   entitled:
                     area: 63800
                     people: 8
                   took_part:
-                    area: 54900
-                    people: 7
+                    area: 63800
+                    people: 8
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
@@ -35137,10 +34892,10 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/HandedIn"
+              $ref: "#/components/schemas/NewTrusteeMessage"
             example:
-              message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"41eda7e276504820f8bbb2768ca09e6ee858de67fc8926caaa21f9aabb4b07ea\\\",\\\"encryption\\\":\\\"e599af7c782d9238cd1b325137d81bc1eeba15cdbbdcf02cbfba70b74fc7e7bf\\\"}\",\"signature\":{\"challenge\":\"3792450270932747391684443031540383738713763065381690832775854952113869126819\",\"response\":\"6899497561166813782533138434835005627186747320248933847494549864073861075540\"}}"
-              secret: CkQUPjOguC6pE6JEnHv-ZFxoO2dF1HqRXTdBfbujPXw
+              message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\…"
+              secret: P_IWN9txv_B8kcRRd1nn4sdP3kUFqyrH1YcFxN19i8o
               step: 1
         required: true
       responses:
@@ -35152,10 +34907,10 @@ paths:
                 $ref: "#/components/schemas/TrusteeView"
               example:
                 place: 1
-                poll: a5FvgLrp5JchHM9mUa6R4c
+                poll: e6qsxuRt6FhqaTXmwZsTyj
                 table:
                   messages:
-                  - message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"41eda7e276504820f8bbb2768ca09e6ee858de67fc8926caaa21f9aabb4b07ea\\\",\\\"encryption\\\":\\\"e599af7c782d9238cd1b325137d81bc1eeba15cdbbdcf02cbfba70b74fc7e7bf\\\"}\",\"signature\":{\"challenge\":\"3792450270932747391684443031540383738713763065381690832775854952113869126819\",\"response\":\"6899497561166813782533138434835005627186747320248933847494549864073861075540\"}}"
+                  - message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\…"
                     place: 1
                     step: 1
                   threshold: 2
@@ -35163,13 +34918,7 @@ paths:
                   - member: 1
                     name: 街道办事处
                     place: 1
-                  - member: 2
-                    name: 社区居民委员会
-                    place: 2
-                  - member: 3
-                    name: 业主代表
-                    place: 3
-                title: 青竹园小区第一次业主大会会议
+                title: 第一次业主大会会议
         "400":
           $ref: "#/components/responses/BadRequest"
         "409":
@@ -35260,7 +35009,7 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthorized"
         "404":
-          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for."
+          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for, and `calls` in `GET …/polls/{poll}/road` lists the calls that it needs."
           headers:
             Yepiao-Request:
               schema:
@@ -35317,8 +35066,8 @@ paths:
             schema:
               $ref: "#/components/schemas/ShareGiven"
             example:
-              secret: CkQUPjOguC6pE6JEnHv-ZFxoO2dF1HqRXTdBfbujPXw
-              share: "{\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"f2f126484fe1c3813ae65905c5cd9c9c46c687f2d0111f19316e0786488e8409\",\"10fa2f3e1cedf06bae35045a2f82c1ecfd8b14792560e8c4c9050093a11f4ba4\",\"6debdf4be3a05ad92f4bba32ed0fbec385fc32b41b661ed071de6bc7054b2773\",\"c2ad0896b4924804de1d5894c727f1a04df51e1d0b3711f5e09e75e8d1d4dbc7\",\"11ac9a00983737fcfae9fd9398de59c982ade2d03ea3fbc28cd926cc4cef7e28\",\"d3e025f81b9d44f3c89505eef7ef278df417642ddf212c3234e7e7f1f1909460\",\"96503c412be79061baa1e6aee7c9045af39fec4a70949c8b7c229532c1f9ca57\"]],\"decryption_proofs\":[[{\"challenge\":\"3187872889571039200935599523629921099565395148023559415250924274085469153195\",\"response\":\"6562637444696165942537809418031241212150611965776480694924251881083093403794\"},{\"challenge\":\"746253274551156910573230565755084863967977475690052595830419308937210910814\",\"response\":\"2048006577250056855973465998307121405102362539131039905792179153062150745300\"},{\"challenge\":\"682135938232157968431197404868013563972524906132483801539851902559342382246\",\"response\":\"3811681777559212623149305418257748175864528700753466345764419312917895306427\"},{\"challenge\":\"1216977156654559699912008097793789147204809473162873300828308091784261721893\",\"response\":\"2803101784978522498842221400377320206332550092115724696542317199004339012444\"},{\"challenge\":\"102984917361698922452225078807297687948803837759616582915829272141719794941\",\"response\":\"3774219635640195255420710532911166785712412999835503613110728494327958037831\"},{\"challenge\":\"1098568896752280419545737415560294512908845600815999371066679300866568654772\",\"response\":\"1095647279767808371619482227837348070830166790143877332762598462883065110799\"},{\"challenge\":\"2473668693390204585492604241562660664994517625163251925859566168155850479277\",\"response\":\"3023536973101818540866154356998500193797004313360034868242082277010011752064\"}]]},\"area\":{\"decryption_factors\":[[\"1fde7038c1089217267952aa54bbb3bff7a34e3bd6a93a7efa6124dd71fbb4c9\",\"de0f6b9ea8615dfed0434b25cdb4a2a4e170a1ef939ec1362369daeae817ff7e\",\"c1b00f2282b0de22efa227cb9e0e27c5728bef2e860de72a8d3f54112afe6c28\",\"26ac055479b31f6f4929750c0c07eca28e59b420e063a327fc1f1689badd17c8\",\"2aeebc550a196d5d69a3a22f0fff6ceeec7ee90ff86db69ed6df4dab8cfed200\",\"68e1f9cab580f13be4ac4aee03e61e4542c2b71d0ba1b87ce5eb5bd2f4eede85\",\"855600a174b017db4ed53010eb90f82bf2f11dc49b5ce116eba96b9001748ea9\"]],\"decryption_proofs\":[[{\"challenge\":\"4306791223161718487768551509267231735889604815657280777482494620988283225968\",\"response\":\"3553336684446650372022832156319056998778395542748873659882409604440095471957\"},{\"challenge\":\"5554150039615849127448546170042533587259340881317939128916240774923138438310\",\"response\":\"31229831142429073919065079717805531243731819607331756997913022254431740381\"},{\"challenge\":\"3568049912771410803746377846847539621718813126521531997919582269029322871232\",\"response\":\"5592979125951509133678890752514858015747767930628806555384387057058656279548\"},{\"challenge\":\"787398986423749009689361674757965847033290666204401029976607852312585228458\",\"response\":\"5639763772013852380713572866351224198546804560586923934635345377835126643175\"},{\"challenge\":\"2920551806281598396907124751280278466717725124194983923483281710790233814472\",\"response\":\"1806970314202764264518992972300005431862165162792611518136820408127009860438\"},{\"challenge\":\"2650384303477028250890678904620254238062414443458727884320220668074975045686\",\"response\":\"6466261264024684436865289556935670750216249760547520606331244816184590236352\"},{\"challenge\":\"2786244783219233112229864831427813031262056093948603336445464254261070415918\",\"response\":\"911453241058145927102008801395366465771558167411573024048729298164977244897\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"5914293038466106035074524886216004727201213650679939464619092298383922775775\",\"response\":\"2258419605109696952923023509715658551453333300492806992716877657506869644671\"}},\"strong_people\":{\"owner\":1,\"proof\":{\"challenge\":\"2974545712567955777874029992083059545741255043583350394974559865775302634803\",\"response\":\"6758468069156939919750584318447051734082193480262698449143584334630330775687\"}}}"
+              secret: P_IWN9txv_B8kcRRd1nn4sdP3kUFqyrH1YcFxN19i8o
+              share: "{\"statement\":\"yepiao/close/v1|fnsINffVe6EjqfqcJCeo2uNhqH5/jA…"
         required: true
       responses:
         "200":
@@ -35329,32 +35078,26 @@ paths:
                 $ref: "#/components/schemas/CountOfTrustee"
               example:
                 count:
-                  ballots: 7
-                  poll: a5FvgLrp5JchHM9mUa6R4c
+                  ballots: 8
+                  poll: e6qsxuRt6FhqaTXmwZsTyj
                   stage: decrypting
-                  statement: yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a
-                  statement_digest: 8629bf16229a16775d9df8d22d5e893e09bd8a2e48263cc9fdce466319012b52
+                  statement: yepiao/close/v1|fnsINffVe6EjqfqcJCeo2uNhqH5/jAmPWzoSzoFozP8|…
+                  statement_digest: cd5e54a2d88f25d9f9d9b96534440fc9f68187fac0841a486ba75ccc8a58fcd8
                   threshold: 2
-                  title: 青竹园小区第一次业主大会会议
+                  title: 第一次业主大会会议
                   trustees:
                   - name: 街道办事处
                     place: 1
-                    shared_at: "2026-07-16T01:00:37.497Z"
-                    signature: "{\"signature\":{\"challenge\":\"5972402613253789376138078214691686570589164553334319993909219006421552444949\",\"owner\":1,\"response\":\"6129780942794117991682821738150475431027532964318874693879756104881651672689\"},\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\"}"
-                    signed_at: "2026-07-16T01:00:37.121Z"
-                  - name: 社区居民委员会
-                    place: 2
-                  - name: 业主代表
-                    place: 3
-                    signature: "{\"signature\":{\"challenge\":\"3799340296100219158273357481185865891289902747524587984356332836029997260452\",\"owner\":3,\"response\":\"3074480762452240855975635495917857288298457556396146898377017060414111079896\"},\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\"}"
-                    signed_at: "2026-07-16T01:00:37.248Z"
+                    shared_at: "2026-07-25T01:01:07.655Z"
+                    signature: "{\"signature\":{\"challenge\":\"275853558399284340176875654009474…"
+                    signed_at: "2026-07-25T01:01:07.134Z"
                 name: 街道办事处
                 place: 1
                 record: /api/v1/public/trustee/record
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
-          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for."
+          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for, and `calls` in `GET …/polls/{poll}/road` lists the calls that it needs."
           headers:
             Yepiao-Request:
               schema:
@@ -35367,7 +35110,7 @@ paths:
         "409":
           description: |-
             - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted. Trustees sign with `POST …/public/trustee/signature`.
-            - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed
+            - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed. Wait until the `stage` in `GET …/public/polls/{poll}/count` is `counted`, then call `POST …/publish-result`.
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
@@ -35418,8 +35161,8 @@ paths:
             schema:
               $ref: "#/components/schemas/SignatureGiven"
             example:
-              secret: CkQUPjOguC6pE6JEnHv-ZFxoO2dF1HqRXTdBfbujPXw
-              signature: "{\"signature\":{\"challenge\":\"5972402613253789376138078214691686570589164553334319993909219006421552444949\",\"owner\":1,\"response\":\"6129780942794117991682821738150475431027532964318874693879756104881651672689\"},\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\"}"
+              secret: P_IWN9txv_B8kcRRd1nn4sdP3kUFqyrH1YcFxN19i8o
+              signature: "{\"signature\":{\"challenge\":\"275853558399284340176875654009474…"
         required: true
       responses:
         "200":
@@ -35430,29 +35173,25 @@ paths:
                 $ref: "#/components/schemas/CountOfTrustee"
               example:
                 count:
-                  ballots: 7
-                  poll: a5FvgLrp5JchHM9mUa6R4c
+                  ballots: 8
+                  poll: e6qsxuRt6FhqaTXmwZsTyj
                   stage: signing
-                  statement: yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a
-                  statement_digest: 8629bf16229a16775d9df8d22d5e893e09bd8a2e48263cc9fdce466319012b52
+                  statement: yepiao/close/v1|fnsINffVe6EjqfqcJCeo2uNhqH5/jAmPWzoSzoFozP8|…
+                  statement_digest: cd5e54a2d88f25d9f9d9b96534440fc9f68187fac0841a486ba75ccc8a58fcd8
                   threshold: 2
-                  title: 青竹园小区第一次业主大会会议
+                  title: 第一次业主大会会议
                   trustees:
                   - name: 街道办事处
                     place: 1
-                    signature: "{\"signature\":{\"challenge\":\"5972402613253789376138078214691686570589164553334319993909219006421552444949\",\"owner\":1,\"response\":\"6129780942794117991682821738150475431027532964318874693879756104881651672689\"},\"statement\":\"yepiao/close/v1|zkMfwvEq54/O3IyaEyVogKBNeKHjNpkqXpd3EJHKhqQ|12|c178d0a767ecf909826cb92cd4c7819a41454214945cbe449c33cb379713aa39|acd68b0c883fd43dcb361d2356950988aa61922813dd1c3dbab50304fd1eaa7e|abea0fe382e79ac5e0644c8341c0d748675cfbe8f438ea962c41883f5ed1da8a\"}"
-                    signed_at: "2026-07-16T01:00:37.121Z"
-                  - name: 社区居民委员会
-                    place: 2
-                  - name: 业主代表
-                    place: 3
+                    signature: "{\"signature\":{\"challenge\":\"275853558399284340176875654009474…"
+                    signed_at: "2026-07-25T01:01:07.134Z"
                 name: 街道办事处
                 place: 1
                 record: /api/v1/public/trustee/record
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
-          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for."
+          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/public/polls/{poll}/count` shows what the count is waiting for, and `calls` in `GET …/polls/{poll}/road` lists the calls that it needs."
           headers:
             Yepiao-Request:
               schema:
@@ -35510,6 +35249,8 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/ByLink"
+            example:
+              secret: rJskTBBdqotxifE_f8X-fzV3ODkYeHWACo43WnVBwe0
         required: true
       responses:
         "200":
@@ -35518,8 +35259,30 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TrusteeView"
+              example:
+                place: 1
+                poll: e6qsxuRt6FhqaTXmwZsTyj
+                table:
+                  messages: []
+                  threshold: 2
+                  trustees:
+                  - member: 1
+                    name: 周明
+                    place: 1
+                title: 第一次业主大会会议
         "400":
           $ref: "#/components/responses/BadRequest"
+        "410":
+          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one. `secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` or `POST …/trustees/{place}/link`."
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
@@ -35584,7 +35347,7 @@ paths:
               $ref: "#/components/schemas/SignIn"
             example:
               login: operator
-              password: E3ZZtaMXIMHx5PApdUYx3Azz
+              password: gBwe0znSYa3tcuA5rjoF5rFS
         required: true
       responses:
         "201":
@@ -35594,9 +35357,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Session"
               example:
-                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDUifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLTM4ZTItNzM2NC1hNTkxLTgzMDA3MzYyZTZhYyIsInNpZCI6IjAxOWU4MGIyLTM5MTAtN2IxOS04NjgwLTUwMTYwNmE1ZWNiMSIsImlhdCI6MTc4MDI3NTYyNCwiZXhwIjoxNzgwMjc2NTI0fQ.NqaJhTULt6MAMA0tv8sqsztl04qEDX-oeMBy4ZBFB-2aO-IkMujOWsgCwZl6qFjnqD9QnHFvNG3j-gRGcPUODg
-                account: 019e80b2-38e2-7364-a591-83007362e6ac
-                expires_at: "2026-06-01T01:15:24.212Z"
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDki…
+                account: 019e80b2-4c23-7d52-9f89-19a281a8b9c8
+                expires_at: "2026-07-16T01:15:50.515Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -36654,187 +36417,6 @@ paths:
       - {}
 components:
   schemas:
-    AboutCommunity:
-      type: object
-      description: A community's data.
-      required:
-      - name
-      - address
-      - rules
-      properties:
-        address:
-          type: string
-          maxLength: 200
-          minLength: 1
-        group_formed_on:
-          type:
-          - string
-          - "null"
-          format: date
-          description: |-
-            The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the
-            value is not changed.
-        name:
-          type: string
-          description: The name by which the community is commonly known.
-          example: 湖光小区
-          maxLength: 60
-          minLength: 1
-        place_checked:
-          type: boolean
-          description: Send `true` once somebody has read what the place allows. This ends the `check_place` task.
-        rules:
-          type: string
-          description: |-
-            The local rule set. `GET /api/v1/public/places` lists them, with what each place allows.
-            Changing it also changes the rules of the community's drafts.
-          example: jilin-changchun
-        time_zone:
-          type:
-          - string
-          - "null"
-          description: |-
-            IANA name of the time zone. If omitted, the current value is kept, which is `Asia/Shanghai`
-            for a new community.
-        unsupported_place:
-          oneOf:
-          - $ref: "#/components/schemas/UnsupportedPlace"
-            description: |-
-              The community's place, if Yepiao has no rule set for it. `rules` must then be `national`, and
-              new polls fail with `place_unsupported`. A new community takes it from `address` by default.
-              Omit it to keep the current value, or send `null` to clear it.
-          - type: "null"
-      additionalProperties: false
-    AboutPoll:
-      type: object
-      description: A poll's texts and questions.
-      required:
-      - title
-      - items
-      properties:
-        annexes:
-          type: array
-          items:
-            $ref: "#/components/schemas/Annex"
-          description: The attachments that apply to the whole poll.
-        ballot:
-          oneOf:
-          - $ref: "#/components/schemas/BallotKind"
-            description: |-
-              Whether paper ballots are `secret`, or `signed` (记名) on the same sheet as the marks. Signed
-              ballots need `paper_only`, and turning that off makes them secret again. This cannot be
-              changed once the roll is published. If omitted, the current value is kept. A new poll has
-              signed ballots if local law asks for them, and `…/next` keeps those of the earlier poll.
-          - type: "null"
-        convener:
-          oneOf:
-          - $ref: "#/components/schemas/Convener"
-            description: |-
-              The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
-              its convener. A new poll gets `owners_committee` during a committee's term,
-              `residents_committee` after it, and `preparatory_group` if there has been none. A poll
-              created with `…/next` uses the suggested convener.
-          - type: "null"
-        extent:
-          type: array
-          items:
-            $ref: "#/components/schemas/ExtentPart"
-          description: The buildings and stairwells to limit the vote to. Omit this if the whole community votes.
-        first_meeting:
-          type:
-          - boolean
-          - "null"
-          description: |-
-            Whether this is the community's first meeting, whose notices cite additional local articles.
-            If omitted, a poll keeps its value. A new poll is a first meeting if the community has never
-            had a committee, and either the preparatory group convenes it or no other poll is public.
-        items:
-          type: array
-          items:
-            $ref: "#/components/schemas/NewItem"
-          description: The questions, in the order of the ballot.
-          maxItems: 50
-        paper_only:
-          type:
-          - boolean
-          - "null"
-          description: |-
-            Whether owners vote only on paper. Requests for slips and voting sessions then fail with
-            `paper_only`. This cannot be changed once the roll is published. If omitted, the current
-            value is kept. A new poll uses only paper if its ballots are signed by default, if local law
-            prescribes the official platform, or if the service has no public address.
-        petition:
-          type:
-          - string
-          - "null"
-          description: |-
-            The id of the submitted petition that this poll responds to. The suggested dates then take
-            the petition's deadline into account. If omitted, the current value is kept.
-        text:
-          type: string
-          description: The poll's description. It can be empty.
-          maxLength: 200000
-        title:
-          type: string
-          description: The poll's title, as printed on the ballot.
-          example: 湖光小区首次业主大会
-          maxLength: 200
-          minLength: 1
-        title_number:
-          type:
-          - integer
-          - "null"
-          format: int32
-          description: |-
-            The number that you appended to make the title unique, as in `（第2次）`, or 1 if you did not
-            append one. When the poll is repeated, only this number is replaced. If omitted, the current
-            value is kept. If it was never set, any suffix of this form is replaced.
-          minimum: 0
-      additionalProperties: false
-    Accept:
-      type: object
-      description: The data for creating an account from an invitation link.
-      required:
-      - secret
-      - login
-      - name
-      - password
-      properties:
-        login:
-          type: string
-          description: "The login name: 3 to 40 letters, digits or the characters `. _ -`. It is case-insensitive."
-          maxLength: 40
-          minLength: 3
-        name:
-          type: string
-          description: The name that colleagues see.
-          maxLength: 40
-          minLength: 1
-        password:
-          type: string
-          format: password
-          maxLength: 128
-          minLength: 10
-        phone:
-          type:
-          - string
-          - "null"
-          description: A mainland China mobile number. It is stored encrypted, and each access to it is logged.
-          maxLength: 20
-        secret:
-          type: string
-          description: The part of the link after `#`.
-          maxLength: 100
-      additionalProperties: false
-    Accepted:
-      type: object
-      description: A new account.
-      required:
-      - account
-      properties:
-        account:
-          type: string
-          description: The account's id.
     AccountSecurity:
       type: object
       description: The security status of the caller's account.
@@ -36945,22 +36527,6 @@ components:
           type: string
         title:
           type: string
-    Advance:
-      type: object
-      description: The request body for a step that is allowed only after a legally required period has ended.
-      properties:
-        override_reason:
-          type:
-          - string
-          - "null"
-          description: |-
-            The reason for shortening a legal period. It is published. Without it, the step is refused
-            until the period ends. To shorten several periods, give a reason for each in
-            `override_reasons`.
-          maxLength: 1000
-        override_reasons:
-          $ref: "#/components/schemas/OverrideReasons"
-      additionalProperties: false
     AdvanceCheck:
       type: object
       description: One staff member's approval of an owner's identity.
@@ -37247,12 +36813,6 @@ components:
       enum:
       - ruling
       - recount
-    BTreeMap:
-      type: object
-      additionalProperties:
-        type: string
-      propertyNames:
-        type: string
     Back:
       type: object
       description: A request to move a poll back to an earlier state.
@@ -37921,6 +37481,15 @@ components:
           description: The part of the link after `#`.
           maxLength: 100
       additionalProperties: false
+    CallMaker:
+      type: string
+      description: Who makes a call. Only the chair and other staff sign in.
+      enum:
+      - chair
+      - staff
+      - owner
+      - trustee
+      - anyone
     Cancellation:
       type: object
       description: A request to cancel a poll.
@@ -38260,7 +37829,7 @@ components:
             A sentence for each ballot in the voter's name that staff voided or replaced. Missing if
             there are none.
         counts:
-          $ref: "#/components/schemas/CountsNow"
+          $ref: "#/components/schemas/CurrentBallot"
           description: The voter's currently valid ballot. Missing if there is none.
         expires_at:
           $ref: "#/components/schemas/DateTime"
@@ -38308,7 +37877,17 @@ components:
             ballot does not count. Missing if there is none. Its receipt is at `receipts/{tracker}`,
             with `-` and `_` instead of `+` and `/`.
         voter:
-          $ref: "#/components/schemas/SlipOf"
+          $ref: "#/components/schemas/SlipVoter"
+    CastSessionId:
+      type: object
+      description: Identifies a voting session.
+      required:
+      - session
+      properties:
+        session:
+          type: string
+          maxLength: 64
+      additionalProperties: false
     CastToken:
       type: object
       description: A token for casting a ballot.
@@ -38373,7 +37952,7 @@ components:
           type: string
           description: The log's name.
         participation:
-          $ref: "#/components/schemas/TookPart"
+          $ref: "#/components/schemas/Participation"
           description: The turnout, split by voting channel.
         phi:
           type: string
@@ -38606,7 +38185,7 @@ components:
         sentences:
           type: array
           items:
-            $ref: "#/components/schemas/SentenceSaid"
+            $ref: "#/components/schemas/ResultSentence"
           description: Sentences that describe the turnout, the outcome, and each option.
         subject:
           $ref: "#/components/schemas/ItemSubject"
@@ -38735,6 +38314,62 @@ components:
       - inheritance
       - construction
       - handover
+    ClaimDetails:
+      type: object
+      description: A claim with its personal data and the unit's entry on the roll.
+      required:
+      - claim
+      - files
+      - is_name_on_roll
+      - is_owner_unknown
+      - is_phone_proven
+      properties:
+        area_centi_m2:
+          type: integer
+          format: int64
+          description: The unit's area on the roll, in 0.01 m².
+          minimum: 0
+        base:
+          type: string
+          description: |-
+            The newest version of the roll; missing if there is none. Send it as `base` when confirming
+            the claim.
+        can_undo:
+          type: boolean
+          description: Whether the claim is confirmed, and rejecting it with `undo` would revert its change.
+        claim:
+          $ref: "#/components/schemas/Claim"
+        claimant:
+          $ref: "#/components/schemas/Claimant"
+          description: The claimant's personal data. Missing after the data has been erased.
+        enrolment:
+          $ref: "#/components/schemas/EnrolmentDetails"
+          description: Present if the claim enrols a phone.
+        files:
+          type: array
+          items:
+            $ref: "#/components/schemas/StoredFile"
+        is_name_on_roll:
+          type: boolean
+          description: |-
+            Whether one of the right holders has the claimant's name, ignoring differences in script and
+            case.
+        is_owner_unknown:
+          type: boolean
+          description: Whether the roll has only a placeholder for the unit's owner.
+        is_phone_proven:
+          type: boolean
+          description: |-
+            Whether the claimant verified their phone number with an SMS code. This does not prove their
+            identity.
+        on_roll:
+          type: array
+          items:
+            $ref: "#/components/schemas/RollHolder"
+          description: The unit's right holders; missing if the unit is not on the roll.
+        second_review:
+          $ref: "#/components/schemas/SecondReview"
+          description: Present after the confirmation if the claimant needs a second person's approval to vote.
     ClaimMade:
       type: object
       description: Number and secret of a new claim. They cannot be shown again.
@@ -38824,7 +38459,7 @@ components:
         files:
           type: array
           items:
-            $ref: "#/components/schemas/KeptFile"
+            $ref: "#/components/schemas/StoredFile"
           description: The documents. For a claim that enrols a phone, only its key lists them.
         is_phone_change:
           type: boolean
@@ -39078,7 +38713,7 @@ components:
         sentences:
           type: array
           items:
-            $ref: "#/components/schemas/SentenceSaid"
+            $ref: "#/components/schemas/ResultSentence"
           description: Sentences that describe the turnout, the outcome, and each candidate in the published order.
         title:
           type: string
@@ -39188,12 +38823,7 @@ components:
       - director
       - deputy
       - member
-    CommitteeProblem:
-      type: string
-      enum:
-      - out_of_office
-      - too_few_members
-    CommitteeRead:
+    CommitteeOutcome:
       type: object
       description: |-
         An election's outcome under one rule for blank and invalid ballots. Candidates are identified by
@@ -39234,6 +38864,11 @@ components:
           $ref: "#/components/schemas/Tally"
         verdict:
           $ref: "#/components/schemas/CommitteeVerdict"
+    CommitteeProblem:
+      type: string
+      enum:
+      - out_of_office
+      - too_few_members
     CommitteeReadings:
       type: object
       description: The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
@@ -39242,9 +38877,9 @@ components:
       - otherwise
       properties:
         by_rule:
-          $ref: "#/components/schemas/CommitteeRead"
+          $ref: "#/components/schemas/CommitteeOutcome"
         otherwise:
-          $ref: "#/components/schemas/CommitteeRead"
+          $ref: "#/components/schemas/CommitteeOutcome"
     CommitteeVerdict:
       type: string
       enum:
@@ -39315,11 +38950,64 @@ components:
           type: string
           description: IANA name of the time zone.
         unsupported_place:
-          $ref: "#/components/schemas/UnsupportedPlace"
-          description: The community's place, if Yepiao has no rule set for it.
+          type: string
+          description: |-
+            The community's place, if Yepiao had no rule set for it when it was chosen. If it has one
+            now, change `rules` to it.
         wipe_at:
           $ref: "#/components/schemas/DateTime"
           description: When the rehearsal will be deleted.
+    CommunityInput:
+      type: object
+      description: A community's data.
+      required:
+      - name
+      - address
+      - rules
+      properties:
+        address:
+          type: string
+          maxLength: 200
+          minLength: 1
+        group_formed_on:
+          type:
+          - string
+          - "null"
+          format: date
+          description: |-
+            The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the
+            value is not changed.
+        name:
+          type: string
+          description: The name by which the community is commonly known.
+          example: 湖光小区
+          maxLength: 60
+          minLength: 1
+        place_checked:
+          type: boolean
+          description: Send `true` once somebody has read what the place allows. This ends the `check_place` task.
+        rules:
+          type: string
+          description: |-
+            The local rule set. `GET /api/v1/public/places` lists them, with what each place allows.
+            Changing it also changes the rules of the community's drafts.
+          example: jilin-changchun
+        time_zone:
+          type:
+          - string
+          - "null"
+          description: |-
+            IANA name of the time zone. If omitted, the current value is kept, which is `Asia/Shanghai`
+            for a new community.
+        unsupported_place:
+          oneOf:
+          - $ref: "#/components/schemas/UnsupportedPlace"
+            description: |-
+              The community's place, if Yepiao has no rule set for it. `rules` must then be `national`, and
+              new polls fail with `place_unsupported`. A new community takes it from `address` by default.
+              Omit it to keep the current value, or send `null` to clear it.
+          - type: "null"
+      additionalProperties: false
     CommunityWork:
       type: object
       description: The caller's pending tasks in a community.
@@ -39646,25 +39334,20 @@ components:
           type: integer
           description: How many trustees are needed.
           minimum: 0
-    CountsNow:
-      type: object
-      description: A voter's currently valid ballot.
-      required:
-      - on_paper
-      - at
-      properties:
-        at:
-          $ref: "#/components/schemas/DateTime"
-        on_paper:
-          type: boolean
-        tracker:
-          type: string
-          description: The tracker (查票码) of an electronic ballot. Missing for a paper ballot.
     Coverage:
       type: string
       enum:
       - unknown
       - partial
+    CreatedAccount:
+      type: object
+      description: A new account.
+      required:
+      - account
+      properties:
+        account:
+          type: string
+          description: The account's id.
     CreatedOwnRequest:
       type: object
       description: A request that was recorded.
@@ -39710,6 +39393,20 @@ components:
       enum:
       - authority
       - service
+    CurrentBallot:
+      type: object
+      description: A voter's currently valid ballot.
+      required:
+      - on_paper
+      - at
+      properties:
+        at:
+          $ref: "#/components/schemas/DateTime"
+        on_paper:
+          type: boolean
+        tracker:
+          type: string
+          description: The tracker (查票码) of an electronic ballot. Missing for a paper ballot.
     DataRetention:
       type: object
       description: How long a community's personal data is kept, and what will be erased next.
@@ -40167,6 +39864,68 @@ components:
         unit:
           $ref: "#/components/schemas/Address"
           description: The flat that was entered.
+    DraftNominationForm:
+      type: object
+      description: |-
+        The nomination form, without name and unit. If `publishable` is set, the following is published
+        after the review: name, photo, building, age band, political status, occupation, résumé and
+        plans.
+      required:
+      - sex
+      - birth
+      properties:
+        birth:
+          $ref: "#/components/schemas/BirthMonth"
+        education:
+          type:
+          - string
+          - "null"
+          description: Level of education (文化程度).
+          maxLength: 60
+        occupation:
+          type:
+          - string
+          - "null"
+          description: Occupation or expertise (职业或专长).
+          maxLength: 60
+        plans:
+          type: string
+          description: What the nominee plans to do if elected (履职设想).
+          maxLength: 5000
+        pledged:
+          type: boolean
+          description: Whether the nominee confirmed the pledge (承诺书). She cannot stand without it.
+        political_status:
+          type:
+          - string
+          - "null"
+          description: Political affiliation (政治面貌).
+          maxLength: 60
+        publishable:
+          type: boolean
+          description: |-
+            Whether the nominee gave separate consent to the publication of this data (个人信息保护法,
+            article 25). She cannot stand without it.
+        resume:
+          type: string
+          description: Résumé (简历).
+          maxLength: 5000
+        sex:
+          $ref: "#/components/schemas/Sex"
+          description: "`male` or `female`."
+        statements:
+          $ref: "#/components/schemas/StatementAnswers"
+        surname:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: |-
+            The number of characters in the surname, needed only for unusual surnames. It affects
+            sorting by stroke count.
+          maximum: 4
+          minimum: 1
+      additionalProperties: false
     DroppedCandidate:
       type: object
       description: A published candidate who is no longer standing.
@@ -40378,7 +40137,7 @@ components:
           type: string
           description: The six digits that the note must show.
         earlier_photo:
-          $ref: "#/components/schemas/KeptFile"
+          $ref: "#/components/schemas/StoredFile"
           description: The photo with which that phone was enrolled.
         is_photo_enough:
           type: boolean
@@ -40398,7 +40157,7 @@ components:
           type: string
           description: The only number on which a call counts as a live check. If it is missing, use video.
         photo:
-          $ref: "#/components/schemas/KeptFile"
+          $ref: "#/components/schemas/StoredFile"
           description: The ID card with the note. Download it like the claim's files.
         photo_hidden:
           $ref: "#/components/schemas/Words"
@@ -41178,52 +40937,6 @@ components:
       - unmatched
       - duplicate
       - dismissed
-    FormTold:
-      type: object
-      description: The nomination form as submitted.
-      required:
-      - name
-      - sex
-      - birth
-      - unit
-      - address
-      - resume
-      - plans
-      - statements
-      - pledged
-      - publishable
-      properties:
-        address:
-          $ref: "#/components/schemas/Address"
-          description: The same flat as `unit`, as a structured address.
-        birth:
-          $ref: "#/components/schemas/BirthMonth"
-        education:
-          type: string
-        name:
-          type: string
-        occupation:
-          type: string
-        photo:
-          type: string
-          description: SHA-256 of the photo.
-        plans:
-          type: string
-        pledged:
-          type: boolean
-        political_status:
-          type: string
-        publishable:
-          type: boolean
-        resume:
-          type: string
-        sex:
-          $ref: "#/components/schemas/Sex"
-        statements:
-          $ref: "#/components/schemas/StatementAnswers"
-        unit:
-          type: string
-          description: The unit's address, formatted for display.
     FoundEnvelope:
       type: object
       description: An envelope that was looked up by its serial.
@@ -41333,30 +41046,6 @@ components:
       - household
       - letterbox
       - post
-    HandedIn:
-      type: object
-      description: A key ceremony message, as written by `yepiao trustee`.
-      required:
-      - secret
-      - step
-      - message
-      properties:
-        message:
-          type: string
-          description: The exact text of the message.
-        secret:
-          type: string
-          description: The part of the link after `#`.
-          maxLength: 100
-        step:
-          type: integer
-          format: int64
-          description: |-
-            The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the
-            member's part of the joint key.
-          maximum: 3
-          minimum: 1
-      additionalProperties: false
     HandledIssue:
       allOf:
       - $ref: "#/components/schemas/PublicIssue"
@@ -42098,6 +41787,60 @@ components:
           type: string
           description: The note's text in Chinese.
           example: 面积按“产证面积”；另有“套内面积”，未采用。
+    ImportOptions:
+      type: object
+      description: Options for saving an import as a new version of the roll.
+      properties:
+        keep_corrections:
+          type:
+          - boolean
+          - "null"
+          description: Has no effect.
+          deprecated: true
+        keep_others:
+          type: boolean
+          description: |-
+            Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
+            only part of the community.
+          default: false
+        most_removed:
+          type: integer
+          description: |-
+            The maximum number of units that the import may remove. Send the number from its list of
+            changes. If more would be removed, the request is refused and the problem's `errors` list
+            them.
+          default: 0
+          maximum: 100000
+          minimum: 0
+        over:
+          type:
+          - string
+          - "null"
+          description: |-
+            The id of the newest roll version. It is required if the roll changed after the upload. By
+            sending it, the caller confirms that the changes made since the import's `base` version may
+            be overwritten.
+        overwrite:
+          type: array
+          items:
+            $ref: "#/components/schemas/Unit"
+          description: |-
+            The units for which the file applies despite the warning `correction_kept`. Copy each `unit`
+            from the `warnings` in the import's list of changes.
+        parking_as_area:
+          type:
+          - boolean
+          - "null"
+          description: |-
+            Whether the area of parking spaces is counted. Defaults to the setting in the community's
+            rule set.
+        require_heirs:
+          type:
+          - boolean
+          - "null"
+          description: Has no effect.
+          deprecated: true
+      additionalProperties: false
     ImportPreview:
       type: object
       description: What the import would produce if it were completed now.
@@ -42124,10 +41867,14 @@ components:
             type: string
           description: Fields that have no column in the file and therefore get default values.
         columns:
-          $ref: "#/components/schemas/BTreeMap"
+          type: object
           description: |-
             The column mapping that users set by hand. Each key is a column's heading or letter, and
             each value is a field.
+          additionalProperties:
+            type: string
+          propertyNames:
+            type: string
         corrected:
           type: integer
           description: Number of automatic corrections.
@@ -42348,6 +42095,17 @@ components:
       - replaced
       - voted_electronically
       - voted_on_paper
+    InvitationSecret:
+      type: object
+      description: Identifies a one-time link by its secret.
+      required:
+      - secret
+      properties:
+        secret:
+          type: string
+          description: The part of the link after `#`.
+          maxLength: 100
+      additionalProperties: false
     InvitationState:
       type: string
       enum:
@@ -42633,17 +42391,6 @@ components:
           $ref: "#/components/schemas/BallotsIn"
         paper:
           $ref: "#/components/schemas/BallotsIn"
-    Join:
-      type: object
-      description: Identifies a one-time link by its secret.
-      required:
-      - secret
-      properties:
-        secret:
-          type: string
-          description: The part of the link after `#`.
-          maxLength: 100
-      additionalProperties: false
     Jwk:
       type: object
       description: A public key for verifying signatures (RFC 7517, RFC 8037).
@@ -42673,30 +42420,6 @@ components:
         x:
           type: string
           description: "The key: 32 bytes in base64url."
-    KeptFile:
-      type: object
-      description: A stored photo or document.
-      required:
-      - id
-      - media
-      - bytes
-      - digest
-      - created_at
-      properties:
-        bytes:
-          type: integer
-          format: int64
-          description: Size in bytes.
-        created_at:
-          $ref: "#/components/schemas/DateTime"
-        digest:
-          type: string
-          description: SHA-256 of the stored file.
-        id:
-          type: string
-        media:
-          $ref: "#/components/schemas/StoredMediaType"
-          description: "`image/jpeg` or `application/pdf`."
     KeyHolders:
       type: string
       enum:
@@ -43781,62 +43504,6 @@ components:
           description: "Why the data is needed: `call`, `slips`, `meeting`, `complaint` or `identity`."
           example: call
       additionalProperties: false
-    LookedAt:
-      type: object
-      description: A claim with its personal data and the unit's entry on the roll.
-      required:
-      - claim
-      - files
-      - is_name_on_roll
-      - is_owner_unknown
-      - is_phone_proven
-      properties:
-        area_centi_m2:
-          type: integer
-          format: int64
-          description: The unit's area on the roll, in 0.01 m².
-          minimum: 0
-        base:
-          type: string
-          description: |-
-            The newest version of the roll; missing if there is none. Send it as `base` when confirming
-            the claim.
-        can_undo:
-          type: boolean
-          description: Whether the claim is confirmed, and rejecting it with `undo` would revert its change.
-        claim:
-          $ref: "#/components/schemas/Claim"
-        claimant:
-          $ref: "#/components/schemas/Claimant"
-          description: The claimant's personal data. Missing after the data has been erased.
-        enrolment:
-          $ref: "#/components/schemas/EnrolmentDetails"
-          description: Present if the claim enrols a phone.
-        files:
-          type: array
-          items:
-            $ref: "#/components/schemas/KeptFile"
-        is_name_on_roll:
-          type: boolean
-          description: |-
-            Whether one of the right holders has the claimant's name, ignoring differences in script and
-            case.
-        is_owner_unknown:
-          type: boolean
-          description: Whether the roll has only a placeholder for the unit's owner.
-        is_phone_proven:
-          type: boolean
-          description: |-
-            Whether the claimant verified their phone number with an SMS code. This does not prove their
-            identity.
-        on_roll:
-          type: array
-          items:
-            $ref: "#/components/schemas/OnRoll"
-          description: The unit's right holders; missing if the unit is not on the roll.
-        second_review:
-          $ref: "#/components/schemas/SecondReview"
-          description: Present after the confirmation if the claimant needs a second person's approval to vote.
     LostEntries:
       type: object
       description: Entries that were lost from the public log.
@@ -44052,7 +43719,7 @@ components:
         sentences:
           type: array
           items:
-            $ref: "#/components/schemas/SentenceSaid"
+            $ref: "#/components/schemas/ResultSentence"
           description: Sentences that describe the turnout and the outcome.
         subject:
           $ref: "#/components/schemas/ItemSubject"
@@ -44061,7 +43728,7 @@ components:
           type: string
         turnout:
           $ref: "#/components/schemas/ItemTurnout"
-    MatterRead:
+    MatterOutcome:
       type: object
       description: The outcome of a proposal under one rule for blank and invalid ballots.
       required:
@@ -44087,9 +43754,9 @@ components:
       - otherwise
       properties:
         by_rule:
-          $ref: "#/components/schemas/MatterRead"
+          $ref: "#/components/schemas/MatterOutcome"
         otherwise:
-          $ref: "#/components/schemas/MatterRead"
+          $ref: "#/components/schemas/MatterOutcome"
     MatterVerdict:
       type: string
       enum:
@@ -44851,6 +44518,41 @@ components:
       - different
       - partly
       - undo
+    NewAccount:
+      type: object
+      description: The data for creating an account from an invitation link.
+      required:
+      - secret
+      - login
+      - name
+      - password
+      properties:
+        login:
+          type: string
+          description: "The login name: 3 to 40 letters, digits or the characters `. _ -`. It is case-insensitive."
+          maxLength: 40
+          minLength: 3
+        name:
+          type: string
+          description: The name that colleagues see.
+          maxLength: 40
+          minLength: 1
+        password:
+          type: string
+          format: password
+          maxLength: 128
+          minLength: 10
+        phone:
+          type:
+          - string
+          - "null"
+          description: A mainland China mobile number. It is stored encrypted, and each access to it is logged.
+          maxLength: 20
+        secret:
+          type: string
+          description: The part of the link after `#`.
+          maxLength: 100
+      additionalProperties: false
     NewAddition:
       type: object
       description: A follow-up comment on your own issue or objection, or the withdrawal of an objection.
@@ -45203,12 +44905,18 @@ components:
       - columns
       properties:
         columns:
-          $ref: "#/components/schemas/BTreeMap"
+          type: object
           description: |-
             Maps a column's heading (`产权面积`) or letter (`E`) to a field: `building`, `stair`,
             `room`, `address`, `use`, `area`, `area_basis`, `certificate`, `name`, `id_kind`,
             `id_number`, `phone`, `share`, `developer`, `representative`, `guardian`, `remark`,
             `ignored`.
+          additionalProperties:
+            type: string
+          propertyNames:
+            type: string
+          example:
+            产权面积: area
       additionalProperties: false
     NewCosigner:
       type: object
@@ -46007,7 +45715,10 @@ components:
       - form
       properties:
         form:
-          $ref: "#/components/schemas/NominationForm"
+          $ref: "#/components/schemas/DraftNominationForm"
+          description: |-
+            A self-nomination needs `statements`, `pledged` and `publishable`. A recommended nominee
+            adds them when she agrees to stand.
         id_number:
           type:
           - string
@@ -46911,6 +46622,30 @@ components:
             format: int64
           description: The numbers of the voters who were ticked by mistake.
       additionalProperties: false
+    NewTrusteeMessage:
+      type: object
+      description: A key ceremony message, as written by `yepiao trustee`.
+      required:
+      - secret
+      - step
+      - message
+      properties:
+        message:
+          type: string
+          description: The exact text of the message.
+        secret:
+          type: string
+          description: The part of the link after `#`.
+          maxLength: 100
+        step:
+          type: integer
+          format: int64
+          description: |-
+            The ceremony step. 1: public key from `keygen`, or certificate; 2: polynomial; 3: the
+            member's part of the joint key.
+          maximum: 3
+          minimum: 1
+      additionalProperties: false
     NewTrustees:
       type: object
       description: The trustees to appoint for a poll.
@@ -47112,6 +46847,26 @@ components:
           maxLength: 2000
           minLength: 1
       additionalProperties: false
+    NextCall:
+      type: object
+      description: A call that the poll needs.
+      required:
+      - method
+      - path
+      - by
+      - words
+      properties:
+        by:
+          $ref: "#/components/schemas/CallMaker"
+        method:
+          type: string
+          example: POST
+        path:
+          type: string
+          description: The path, with the ids of the community and the poll filled in.
+        words:
+          $ref: "#/components/schemas/Words"
+          description: What the call does, and what to send.
     NextStep:
       type: object
       description: The poll's next step.
@@ -47177,77 +46932,31 @@ components:
           $ref: "#/components/schemas/OwnReview"
           description: |-
             Whether you have reviewed the current form: `given`, `not_given`, or `barred` if you are the
-            nominee or recommended them. Present only in the list of nominations, and only until the
-            data is erased.
+            nominee or recommended them. Present only in responses to `GET`, and only until the data is
+            erased.
         standing:
           $ref: "#/components/schemas/NominationStatus"
         version:
           type: integer
           format: int64
           description: The current version. Put it in quotation marks when you send it in `If-Match`.
-    NominationForm:
+    NominationCodeRequest:
       type: object
-      description: |-
-        The nomination form, without name and unit. If `publishable` is set, the following is published
-        after the review: name, photo, building, age band, political status, occupation, résumé and
-        plans.
+      description: Name and unit of somebody who wants to nominate themselves.
       required:
-      - sex
-      - birth
+      - unit
+      - name
       properties:
-        birth:
-          $ref: "#/components/schemas/BirthMonth"
-        education:
-          type:
-          - string
-          - "null"
-          description: Level of education (文化程度).
-          maxLength: 60
-        occupation:
-          type:
-          - string
-          - "null"
-          description: Occupation or expertise (职业或专长).
-          maxLength: 60
-        plans:
+        name:
           type: string
-          description: What the nominee plans to do if elected (履职设想).
-          maxLength: 5000
-        pledged:
-          type: boolean
-          description: Whether the nominee confirmed the pledge (承诺书).
-        political_status:
-          type:
-          - string
-          - "null"
-          description: Political affiliation (政治面貌).
+          description: The name as written on the roll.
+          example: 王小明
           maxLength: 60
-        publishable:
-          type: boolean
-          description: |-
-            Whether the nominee gave separate consent to the publication of this data (个人信息保护法,
-            article 25).
-        resume:
-          type: string
-          description: Résumé (简历).
-          maxLength: 5000
-        sex:
-          $ref: "#/components/schemas/Sex"
-          description: "`male` or `female`."
-        statements:
-          $ref: "#/components/schemas/StatementAnswers"
-        surname:
-          type:
-          - integer
-          - "null"
-          format: int32
-          description: |-
-            The number of characters in the surname, needed only for unusual surnames. It affects
-            sorting by stroke count.
-          maximum: 4
-          minimum: 1
+          minLength: 1
+        unit:
+          $ref: "#/components/schemas/Unit"
       additionalProperties: false
-    NominationLookedAt:
+    NominationDetails:
       type: object
       description: A nomination with its personal data.
       required:
@@ -47282,7 +46991,7 @@ components:
         photos:
           type: array
           items:
-            $ref: "#/components/schemas/PhotoKept"
+            $ref: "#/components/schemas/StoredPhoto"
         same_name:
           type: array
           items:
@@ -47296,6 +47005,99 @@ components:
             The nominee's history on the current committee, if relevant. `sitting` means that they
             already hold a seat and cannot stand in this by-election. `recalled` and `sold_flat` give
             the reason why they left.
+    NominationForm:
+      type: object
+      description: |-
+        The nomination form, without name and unit. If `publishable` is set, the following is published
+        after the review: name, photo, building, age band, political status, occupation, résumé and
+        plans.
+      required:
+      - sex
+      - birth
+      - statements
+      - pledged
+      - publishable
+      properties:
+        birth:
+          $ref: "#/components/schemas/BirthMonth"
+        education:
+          type:
+          - string
+          - "null"
+          description: Level of education (文化程度).
+          maxLength: 60
+        occupation:
+          type:
+          - string
+          - "null"
+          description: Occupation or expertise (职业或专长).
+          maxLength: 60
+        plans:
+          type: string
+          description: What the nominee plans to do if elected (履职设想).
+          maxLength: 5000
+        pledged:
+          type: boolean
+          description: Whether the nominee confirmed the pledge (承诺书). She cannot stand without it.
+        political_status:
+          type:
+          - string
+          - "null"
+          description: Political affiliation (政治面貌).
+          maxLength: 60
+        publishable:
+          type: boolean
+          description: |-
+            Whether the nominee gave separate consent to the publication of this data (个人信息保护法,
+            article 25). She cannot stand without it.
+        resume:
+          type: string
+          description: Résumé (简历).
+          maxLength: 5000
+        sex:
+          $ref: "#/components/schemas/Sex"
+          description: "`male` or `female`."
+        statements:
+          type: object
+          description: |-
+            Answers to the form's eligibility questions. For every question, `true` counts against the
+            nominee.
+          required:
+          - dishonest_or_convicted
+          - illegal_building
+          - owes_maintenance_fund
+          - owes_property_fee
+          - serves_property_company
+          properties:
+            dishonest_or_convicted:
+              type: boolean
+              description: |-
+                Whether the nominee is on the courts' list of defaulters or has a criminal record
+                (是否失信被执行人、是否受过刑事处罚).
+            illegal_building:
+              type: boolean
+              description: Whether the nominee has put up an illegal structure (是否违建).
+            owes_maintenance_fund:
+              type: boolean
+              description: Whether the nominee owes payments to the maintenance fund (是否欠缴维修资金).
+            owes_property_fee:
+              type: boolean
+              description: Whether the nominee owes property fees (是否欠缴物业费).
+            serves_property_company:
+              type: boolean
+              description: Whether the nominee works for the property company (是否在物业企业任职).
+          additionalProperties: false
+        surname:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: |-
+            The number of characters in the surname, needed only for unusual surnames. It affects
+            sorting by stroke count.
+          maximum: 4
+          minimum: 1
+      additionalProperties: false
     NominationMade:
       type: object
       description: Number and secret of a new nomination. They cannot be shown again.
@@ -47407,7 +47209,7 @@ components:
           type: string
           description: The reviewer's reason for dismissing the form. Missing unless it was dismissed.
         form:
-          $ref: "#/components/schemas/FormTold"
+          $ref: "#/components/schemas/SubmittedForm"
         identified_by:
           type: array
           items:
@@ -47792,30 +47594,6 @@ components:
       - notice
       - ballot
       - result
-    OfAll:
-      type: object
-      description: Turnout of a whole poll.
-      required:
-      - area_is_rounded
-      properties:
-        area_is_rounded:
-          type: boolean
-          description: |-
-            Whether the area in `took_part` is rounded down to a multiple of 5% of the roll. It is until
-            the last ballot has been logged, because each increase would identify a flat.
-        coverage:
-          $ref: "#/components/schemas/Coverage"
-          description: |-
-            Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
-            be so many that `turnout` says little, and otherwise `partial`.
-        quorum_reached:
-          type: boolean
-          description: |-
-            Whether two thirds of the voters and of the area have taken part, judging by the exact
-            figures. It is missing whenever `turnout` is.
-        turnout:
-          $ref: "#/components/schemas/Turnout"
-          description: The turnout so far. It is missing during voting if the rule set requires it to be hidden.
     OfStair:
       type: object
       description: The turnout of one stairwell (单元).
@@ -48062,22 +47840,6 @@ components:
         sha256:
           type: string
           description: SHA-256 of the file, hexadecimal.
-    OnRoll:
-      type: object
-      description: A person whom the roll lists as a right holder of the unit.
-      required:
-      - name
-      - certificate
-      properties:
-        certificate:
-          type: string
-        last_four:
-          type: string
-          description: The last four characters of the ID number.
-        name:
-          type: string
-        share:
-          type: string
     OneReport:
       type: object
       description: The delivery report for one message.
@@ -48705,7 +48467,7 @@ components:
           type: string
           description: The reviewer's reason for dismissing the form. Missing unless it was dismissed.
         form:
-          $ref: "#/components/schemas/FormTold"
+          $ref: "#/components/schemas/SubmittedForm"
           description: The submitted form. Missing after the personal data has been erased.
         id_checks_needed:
           type: integer
@@ -49283,7 +49045,7 @@ components:
           type:
           - string
           - "null"
-          description: The number of the ID document. A row without one needs review.
+          description: The number of the ID document. Unless you set `take`, a row without one needs review.
         name:
           type:
           - string
@@ -49336,6 +49098,16 @@ components:
       required:
       - rows
       properties:
+        keep_others:
+          type: boolean
+          description: With `take`, whether units that the rows omit stay on the roll unchanged.
+          default: false
+        most_removed:
+          type: integer
+          description: With `take`, the maximum number of units that may be removed because the rows omit them.
+          default: 0
+          maximum: 100000
+          minimum: 0
         rows:
           type: array
           items:
@@ -49343,6 +49115,12 @@ components:
           description: One row for each owner of each unit.
           maxItems: 99999
           minItems: 1
+        take:
+          type: boolean
+          description: |-
+            Whether to make the rows the next version of the roll in this call. They then need no
+            `id_number`, and an owner without one keeps the number that the roll has.
+          default: false
       additionalProperties: false
     OwnerSignOut:
       type: object
@@ -50079,6 +49857,31 @@ components:
         voters:
           $ref: "#/components/schemas/Page_RollVoter"
           description: The participants, in the order of the roll.
+    Participation:
+      type: object
+      description: The turnout of a poll.
+      required:
+      - entitled
+      - took_part
+      - electronic
+      - paper
+      - assisted
+      properties:
+        assisted:
+          $ref: "#/components/schemas/Tally"
+          description: Electronic votes that voters cast with the help of another person.
+        electronic:
+          $ref: "#/components/schemas/Tally"
+          description: Votes from the voters' own devices.
+        entitled:
+          $ref: "#/components/schemas/Votes"
+          description: All entitled voters.
+        paper:
+          $ref: "#/components/schemas/Tally"
+          description: Votes cast on paper ballots.
+        took_part:
+          $ref: "#/components/schemas/Votes"
+          description: All participants.
     ParticipationShown:
       type: string
       description: What the list of homes shows to this caller.
@@ -50528,18 +50331,6 @@ components:
       - allowed
       - platform_reported
       - platform
-    PhotoKept:
-      type: object
-      description: A stored photo.
-      required:
-      - id
-      - digest
-      properties:
-        digest:
-          type: string
-          description: SHA-256 of the photo.
-        id:
-          type: string
     PhotoRule:
       type: string
       description: "Which deliveries need a photo: none, those for which nobody signed, or all."
@@ -50590,7 +50381,7 @@ components:
           type: boolean
           description: Whether the rule `non_response` must not be `follows_majority`.
         formerly_unsupported_as:
-          $ref: "#/components/schemas/UnsupportedPlace"
+          type: string
           description: The `unsupported_place` that communities here stored before the place was supported.
         id:
           type: string
@@ -50719,7 +50510,8 @@ components:
           format: date
           description: |-
             The day on which the poll reached this state. For a future state, the day on which the poll
-            can reach it.
+            can reach it. For `nominating`, the first day for nominations, which are already accepted
+            while the roll is on display.
         post_by:
           type: string
           format: date
@@ -50727,6 +50519,10 @@ components:
         provisional:
           type: boolean
           description: Whether the dates may still change, because the rule set has no holiday calendar for them.
+        reviews_from:
+          type: string
+          format: date
+          description: For `nominating`, the day of `open-nomination`, on which the reviews begin.
         state:
           $ref: "#/components/schemas/Phase"
         until:
@@ -50734,11 +50530,10 @@ components:
           format: date
           description: |-
             The last day of the publication, nomination or voting period. For `filed`, this is the
-            filing deadline. Missing if the day has passed. For `nominating`, it can be before `from`,
-            because nominations are also accepted while the roll is on display.
+            filing deadline. Missing if the day has passed.
     Poll:
       allOf:
-      - $ref: "#/components/schemas/PollStands"
+      - $ref: "#/components/schemas/PollSummary"
       - type: object
         required:
         - version
@@ -50851,6 +50646,92 @@ components:
           type: boolean
         may_remove:
           type: boolean
+    PollInput:
+      type: object
+      description: A poll's texts and questions.
+      required:
+      - title
+      - items
+      properties:
+        annexes:
+          type: array
+          items:
+            $ref: "#/components/schemas/Annex"
+          description: The attachments that apply to the whole poll.
+        ballot:
+          oneOf:
+          - $ref: "#/components/schemas/BallotKind"
+            description: |-
+              Whether paper ballots are `secret`, or `signed` (记名) on the same sheet as the marks. Signed
+              ballots need `paper_only`, and turning that off makes them secret again. This cannot be
+              changed once the roll is published. If omitted, the current value is kept. A new poll has
+              signed ballots if local law asks for them, and `…/next` keeps those of the earlier poll.
+          - type: "null"
+        convener:
+          oneOf:
+          - $ref: "#/components/schemas/Convener"
+            description: |-
+              The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
+              its convener. A new poll gets `owners_committee` during a committee's term,
+              `residents_committee` after it, and `preparatory_group` if there has been none. A poll
+              created with `…/next` uses the suggested convener.
+          - type: "null"
+        extent:
+          type: array
+          items:
+            $ref: "#/components/schemas/ExtentPart"
+          description: The buildings and stairwells to limit the vote to. Omit this if the whole community votes.
+        first_meeting:
+          type:
+          - boolean
+          - "null"
+          description: |-
+            Whether this is the community's first meeting, whose notices cite additional local articles.
+            If omitted, a poll keeps its value. A new poll is a first meeting if the community has never
+            had a committee, and either the preparatory group convenes it or no other poll is public.
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/NewItem"
+          description: The questions, in the order of the ballot.
+          maxItems: 50
+        paper_only:
+          type:
+          - boolean
+          - "null"
+          description: |-
+            Whether owners vote only on paper. Requests for slips and voting sessions then fail with
+            `paper_only`. This cannot be changed once the roll is published. If omitted, the current
+            value is kept. A new poll uses only paper if its ballots are signed by default, if local law
+            prescribes the official platform, or if the service has no public address.
+        petition:
+          type:
+          - string
+          - "null"
+          description: |-
+            The id of the submitted petition that this poll responds to. The suggested dates then take
+            the petition's deadline into account. If omitted, the current value is kept.
+        text:
+          type: string
+          description: The poll's description. It can be empty.
+          maxLength: 200000
+        title:
+          type: string
+          description: The poll's title, as printed on the ballot.
+          example: 湖光小区首次业主大会
+          maxLength: 200
+          minLength: 1
+        title_number:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: |-
+            The number that you appended to make the title unique, as in `（第2次）`, or 1 if you did not
+            append one. When the poll is repeated, only this number is replaced. If omitted, the current
+            value is kept. If it was never set, any suffix of this form is replaced.
+          minimum: 0
+      additionalProperties: false
     PollItem:
       oneOf:
       - type: object
@@ -51108,9 +50989,15 @@ components:
       required:
       - state
       - stops
+      - calls
       - plan
       - warnings
       properties:
+        calls:
+          type: array
+          items:
+            $ref: "#/components/schemas/NextCall"
+          description: The calls that this state needs, in order. Any others are named in the blockers' hints.
         can_repeat:
           type: boolean
           description: |-
@@ -51196,7 +51083,7 @@ components:
           description: |-
             The rules, in the order in which they appear in `rules.toml`. This includes `formation` and
             the full range of `seats`, even if the file omits them because the agenda does not need them.
-    PollStands:
+    PollSummary:
       type: object
       description: The public data of a poll.
       required:
@@ -51331,7 +51218,7 @@ components:
         struck:
           type: array
           items:
-            $ref: "#/components/schemas/StruckShown"
+            $ref: "#/components/schemas/RemovedCandidate"
           description: Candidates removed after the announcement. They stay on the ballot but get no seat.
         text:
           type: string
@@ -51360,6 +51247,30 @@ components:
         opening:
           $ref: "#/components/schemas/PollTimeStamp"
           description: The stamp of `opening.json`.
+    PollTurnout:
+      type: object
+      description: Turnout of a whole poll.
+      required:
+      - area_is_rounded
+      properties:
+        area_is_rounded:
+          type: boolean
+          description: |-
+            Whether the area in `took_part` is rounded down to a multiple of 5% of the roll. It is until
+            the last ballot has been logged, because each increase would identify a flat.
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: |-
+            Present while ballot boxes may hold votes that `turnout` lacks. It is `unknown` if they could
+            be so many that `turnout` says little, and otherwise `partial`.
+        quorum_reached:
+          type: boolean
+          description: |-
+            Whether two thirds of the voters and of the area have taken part, judging by the exact
+            figures. It is missing whenever `turnout` is.
+        turnout:
+          $ref: "#/components/schemas/Turnout"
+          description: The turnout so far. It is missing during voting if the rule set requires it to be hidden.
     PollWork:
       type: object
       description: The caller's pending tasks in a poll.
@@ -51979,7 +51890,7 @@ components:
           minimum: 0
     PublicPoll:
       allOf:
-      - $ref: "#/components/schemas/PollStands"
+      - $ref: "#/components/schemas/PollSummary"
       - type: object
         required:
         - community_name
@@ -52271,6 +52182,19 @@ components:
           description: |-
             Send it in the `Yepiao-Secret` header to add photos, and to read replies that are not public
             yet. It cannot be shown again.
+    RealNameLink:
+      type: object
+      description: A link to the real-name service's page.
+      required:
+      - address
+      - expires_at
+      properties:
+        address:
+          type: string
+          description: The external service's URL, which the voter opens.
+        expires_at:
+          $ref: "#/components/schemas/DateTime"
+          description: When the reference in the URL expires.
     Reason:
       type: object
       description: Why a row needs a decision.
@@ -52328,19 +52252,6 @@ components:
           items:
             type: string
           description: The ids with which each can be taken back.
-    Referred:
-      type: object
-      description: A link to the real-name service's page.
-      required:
-      - address
-      - expires_at
-      properties:
-        address:
-          type: string
-          description: The external service's URL, which the voter opens.
-        expires_at:
-          $ref: "#/components/schemas/DateTime"
-          description: When the reference in the URL expires.
     RegisteredPass:
       type: object
       description: A registered owner's sign-in.
@@ -52571,6 +52482,37 @@ components:
       - died
       - not_on_roll
       - duplicate
+    RemovedCandidate:
+      type: object
+      description: A candidate who was removed from the election after the announcement.
+      required:
+      - candidate
+      - name
+      - cause
+      - authority
+      - at
+      properties:
+        at:
+          $ref: "#/components/schemas/DateTime"
+        authority:
+          type: string
+          description: Who decided to remove the candidate. For a withdrawal, this is the candidate.
+        candidate:
+          type: integer
+          description: The candidate's zero-based position in the published order.
+          minimum: 0
+        cause:
+          $ref: "#/components/schemas/StrikeCause"
+          description: "Why the candidate was removed: `withdrew`, `ineligible` or `died`."
+        index:
+          type: integer
+          format: int64
+          description: The index of the log entry that records the removal's digest. Missing until voting begins.
+        name:
+          type: string
+          description: The name as on the ballot.
+        reason:
+          type: string
     Renewal:
       type: object
       description: A new proof of possession for a session whose voter was identified.
@@ -52910,6 +52852,17 @@ components:
         silent:
           $ref: "#/components/schemas/SilentOwners"
           description: The owners who were added. Each has a recorded delivery and returned no ballot.
+    ResultSentence:
+      type: object
+      description: A sentence about the result. The Chinese version is authoritative.
+      required:
+      - zh
+      - en
+      properties:
+        en:
+          type: string
+        zh:
+          type: string
     ReviewMade:
       type: object
       description: A review.
@@ -53158,6 +53111,22 @@ components:
           $ref: "#/components/schemas/Weights"
         without_parking:
           $ref: "#/components/schemas/Weights"
+    RollHolder:
+      type: object
+      description: A person whom the roll lists as a right holder of the unit.
+      required:
+      - name
+      - certificate
+      properties:
+        certificate:
+          type: string
+        last_four:
+          type: string
+          description: The last four characters of the ID number.
+        name:
+          type: string
+        share:
+          type: string
     RollImport:
       type: object
       description: An import.
@@ -53188,6 +53157,9 @@ components:
           - $ref: "#/components/schemas/ImportPreview"
             description: The preview of the import's result. Missing once the import is completed or discarded.
           - type: "null"
+        result:
+          $ref: "#/components/schemas/TakenRoll"
+          description: What the import changed. Present only in the response to rows that were sent with `take`.
         roll:
           type:
           - string
@@ -54030,17 +54002,6 @@ components:
           example: K7P4-92XD
           maxLength: 64
       additionalProperties: false
-    SentenceSaid:
-      type: object
-      description: A sentence about the result. The Chinese version is authoritative.
-      required:
-      - zh
-      - en
-      properties:
-        en:
-          type: string
-        zh:
-          type: string
     ServedCommunity:
       type: object
       description: A community whose property company the caller works for.
@@ -54543,41 +54504,6 @@ components:
           description: |-
             `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed)
             or `void` (and not replaced).
-    SlipOf:
-      type: object
-      description: The voter's details, as printed on the slip.
-      required:
-      - building
-      - stair
-      - room
-      - name
-      - area
-      properties:
-        area:
-          type: integer
-          format: int64
-          description: Area of all units together, in 0.01 m².
-        building:
-          type: string
-        name:
-          type: string
-          description: Masked name.
-        other_addresses:
-          type: array
-          items:
-            $ref: "#/components/schemas/Address"
-          description: The same units as `other_units`, as structured addresses.
-        other_units:
-          type: array
-          items:
-            type: string
-          description: |-
-            The voter's other units that count towards `area`, written like `3-2-501`. Missing if there
-            are none.
-        room:
-          type: string
-        stair:
-          type: string
     SlipRecipient:
       type: object
       description: The person who received a slip.
@@ -54632,11 +54558,49 @@ components:
           type: integer
           format: int64
           description: The voter's number on the roll.
+        qr_code_path:
+          type: string
+          description: "`POST` to this path to get the link's QR code as PNG. Missing if `link` is."
         room:
           type: string
         serial:
           type: string
           description: "The serial: `ABCD-EFGH`."
+        stair:
+          type: string
+    SlipVoter:
+      type: object
+      description: The voter's details, as printed on the slip.
+      required:
+      - building
+      - stair
+      - room
+      - name
+      - area
+      properties:
+        area:
+          type: integer
+          format: int64
+          description: Area of all units together, in 0.01 m².
+        building:
+          type: string
+        name:
+          type: string
+          description: Masked name.
+        other_addresses:
+          type: array
+          items:
+            $ref: "#/components/schemas/Address"
+          description: The same units as `other_units`, as structured addresses.
+        other_units:
+          type: array
+          items:
+            type: string
+          description: |-
+            The voter's other units that count towards `area`, written like `3-2-501`. Missing if there
+            are none.
+        room:
+          type: string
         stair:
           type: string
     SlipsOfStair:
@@ -55059,6 +55023,22 @@ components:
           description: |-
             The same warnings as in the timeline (`…/road`). For an announcement, warnings about its
             dates are included too.
+    StepRequest:
+      type: object
+      description: The request body for a step that is allowed only after a legally required period has ended.
+      properties:
+        override_reason:
+          type:
+          - string
+          - "null"
+          description: |-
+            The reason for shortening a legal period. It is published. Without it, the step is refused
+            until the period ends. To shorten several periods, give a reason for each in
+            `override_reasons`.
+          maxLength: 1000
+        override_reasons:
+          $ref: "#/components/schemas/OverrideReasons"
+      additionalProperties: false
     StepToTry:
       oneOf:
       - type: object
@@ -55180,6 +55160,30 @@ components:
         words:
           $ref: "#/components/schemas/Words"
           description: A description of the problem.
+    StoredFile:
+      type: object
+      description: A stored photo or document.
+      required:
+      - id
+      - media
+      - bytes
+      - digest
+      - created_at
+      properties:
+        bytes:
+          type: integer
+          format: int64
+          description: Size in bytes.
+        created_at:
+          $ref: "#/components/schemas/DateTime"
+        digest:
+          type: string
+          description: SHA-256 of the stored file.
+        id:
+          type: string
+        media:
+          $ref: "#/components/schemas/StoredMediaType"
+          description: "`image/jpeg` or `application/pdf`."
     StoredFlat:
       allOf:
       - $ref: "#/components/schemas/RollUnit"
@@ -55200,6 +55204,18 @@ components:
       enum:
       - image/jpeg
       - application/pdf
+    StoredPhoto:
+      type: object
+      description: A stored photo.
+      required:
+      - id
+      - digest
+      properties:
+        digest:
+          type: string
+          description: SHA-256 of the photo.
+        id:
+          type: string
     StrikeCause:
       type: string
       enum:
@@ -55225,37 +55241,52 @@ components:
           items:
             $ref: "#/components/schemas/ToBePublished"
           description: The candidates in the proposed order. Names whose stroke count is unknown come last.
-    StruckShown:
+    SubmittedForm:
       type: object
-      description: A candidate who was removed from the election after the announcement.
+      description: The nomination form as submitted.
       required:
-      - candidate
       - name
-      - cause
-      - authority
-      - at
+      - sex
+      - birth
+      - unit
+      - address
+      - resume
+      - plans
+      - statements
+      - pledged
+      - publishable
       properties:
-        at:
-          $ref: "#/components/schemas/DateTime"
-        authority:
+        address:
+          $ref: "#/components/schemas/Address"
+          description: The same flat as `unit`, as a structured address.
+        birth:
+          $ref: "#/components/schemas/BirthMonth"
+        education:
           type: string
-          description: Who decided to remove the candidate. For a withdrawal, this is the candidate.
-        candidate:
-          type: integer
-          description: The candidate's zero-based position in the published order.
-          minimum: 0
-        cause:
-          $ref: "#/components/schemas/StrikeCause"
-          description: "Why the candidate was removed: `withdrew`, `ineligible` or `died`."
-        index:
-          type: integer
-          format: int64
-          description: The index of the log entry that records the removal's digest. Missing until voting begins.
         name:
           type: string
-          description: The name as on the ballot.
-        reason:
+        occupation:
           type: string
+        photo:
+          type: string
+          description: SHA-256 of the photo.
+        plans:
+          type: string
+        pledged:
+          type: boolean
+        political_status:
+          type: string
+        publishable:
+          type: boolean
+        resume:
+          type: string
+        sex:
+          $ref: "#/components/schemas/Sex"
+        statements:
+          $ref: "#/components/schemas/StatementAnswers"
+        unit:
+          type: string
+          description: The unit's address, formatted for display.
     SupervisingOffice:
       type: object
       description: A subdistrict office 街道 or a district 区.
@@ -55506,60 +55537,6 @@ components:
           items:
             $ref: "#/components/schemas/ImportWarning"
           description: The units for which part of the file was ignored. Missing if there are none.
-    Taking:
-      type: object
-      description: Options for saving an import as a new version of the roll.
-      properties:
-        keep_corrections:
-          type:
-          - boolean
-          - "null"
-          description: Has no effect.
-          deprecated: true
-        keep_others:
-          type: boolean
-          description: |-
-            Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
-            only part of the community.
-          default: false
-        most_removed:
-          type: integer
-          description: |-
-            The maximum number of units that the import may remove. Send the number from its list of
-            changes. If more would be removed, the request is refused and the problem's `errors` list
-            them.
-          default: 0
-          maximum: 100000
-          minimum: 0
-        over:
-          type:
-          - string
-          - "null"
-          description: |-
-            The id of the newest roll version. It is required if the roll changed after the upload. By
-            sending it, the caller confirms that the changes made since the import's `base` version may
-            be overwritten.
-        overwrite:
-          type: array
-          items:
-            $ref: "#/components/schemas/Unit"
-          description: |-
-            The units for which the file applies despite the warning `correction_kept`. Copy each `unit`
-            from the `warnings` in the import's list of changes.
-        parking_as_area:
-          type:
-          - boolean
-          - "null"
-          description: |-
-            Whether the area of parking spaces is counted. Defaults to the setting in the community's
-            rule set.
-        require_heirs:
-          type:
-          - boolean
-          - "null"
-          description: Has no effect.
-          deprecated: true
-      additionalProperties: false
     Tally:
       type: object
       description: A number of voters. Their area could reveal who they are, so it depends on the `edition`.
@@ -56160,16 +56137,6 @@ components:
           example: K7P4-92XD
           maxLength: 64
       additionalProperties: false
-    TheSession:
-      type: object
-      description: Identifies a voting session.
-      required:
-      - session
-      properties:
-        session:
-          type: string
-          maxLength: 64
-      additionalProperties: false
     TickStage:
       type: string
       enum:
@@ -56288,31 +56255,6 @@ components:
       enum:
       - roll
       - events
-    TookPart:
-      type: object
-      description: The turnout of a poll.
-      required:
-      - entitled
-      - took_part
-      - electronic
-      - paper
-      - assisted
-      properties:
-        assisted:
-          $ref: "#/components/schemas/Tally"
-          description: Electronic votes that voters cast with the help of another person.
-        electronic:
-          $ref: "#/components/schemas/Tally"
-          description: Votes from the voters' own devices.
-        entitled:
-          $ref: "#/components/schemas/Votes"
-          description: All entitled voters.
-        paper:
-          $ref: "#/components/schemas/Tally"
-          description: Votes cast on paper ballots.
-        took_part:
-          $ref: "#/components/schemas/Votes"
-          description: All participants.
     Trackers:
       type: object
       description: The ballots that match a short code.
@@ -56693,12 +56635,8 @@ components:
     UnsupportedPlace:
       type: string
       enum:
-      - guangzhou
-      - hangzhou
-      - nanjing
       - shenzhen
       - sichuan
-      - wuhan
     UnusualValue:
       type: string
       description: |-
@@ -56865,6 +56803,33 @@ components:
           maxLength: 400
           minLength: 1
       additionalProperties: false
+    VoterFilter:
+      type: object
+      description: A filter for voters. If no condition is set, it matches all voters.
+      properties:
+        building:
+          type:
+          - string
+          - "null"
+          maxLength: 40
+        number:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: A voter's number on the roll.
+        numbers:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: Several voters' numbers on the roll.
+        stair:
+          type:
+          - string
+          - "null"
+          maxLength: 40
+      additionalProperties: false
     VoterFlat:
       type: object
       description: One of a voter's flats.
@@ -57022,33 +56987,6 @@ components:
       enum:
       - paper
       - slip
-    VotersAsked:
-      type: object
-      description: A filter for voters. If no condition is set, it matches all voters.
-      properties:
-        building:
-          type:
-          - string
-          - "null"
-          maxLength: 40
-        number:
-          type:
-          - integer
-          - "null"
-          format: int64
-          description: A voter's number on the roll.
-        numbers:
-          type: array
-          items:
-            type: integer
-            format: int64
-          description: Several voters' numbers on the roll.
-        stair:
-          type:
-          - string
-          - "null"
-          maxLength: 40
-      additionalProperties: false
     VotersShown:
       type: object
       description: The frozen voter list of a poll.
@@ -57231,22 +57169,6 @@ components:
           maximum: 256
           minimum: 0
       additionalProperties: false
-    WhoNominates:
-      type: object
-      description: Name and unit of somebody who wants to nominate themselves.
-      required:
-      - unit
-      - name
-      properties:
-        name:
-          type: string
-          description: The name as written on the roll.
-          example: 王小明
-          maxLength: 60
-          minLength: 1
-        unit:
-          $ref: "#/components/schemas/Unit"
-      additionalProperties: false
     WholeCell:
       type: object
       description: A cell with its unmasked content.
@@ -57336,7 +57258,7 @@ components:
             - code: malformed
               detail: Expected a string
               pointer: /name
-            instance: urn:uuid:019f6870-a4b1-70cb-831a-ca976aa8c2e2
+            instance: urn:uuid:019f96ca-54a3-7088-b9b8-4a30e65d1c05
             status: 400
             title: The request body is invalid. Correct the fields listed in “errors”, or reload if you are using the web app
             type: /problems/bad_body
@@ -57353,7 +57275,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: too_large
-            instance: urn:uuid:019f6870-a519-7a19-b1fc-ad34faf3f399
+            instance: urn:uuid:019f96ca-5527-7e9b-b503-eb44ea542c95
             status: 413
             title: The upload is too large. Split it up, or choose a smaller file
             type: /problems/too_large
@@ -57371,7 +57293,7 @@ components:
           example:
             code: forbidden
             hint: "This call needs one of these roles: `operator`. See its description for conditions and exceptions."
-            instance: urn:uuid:019f6870-a4f9-7ec0-b43d-af5d1d685e27
+            instance: urn:uuid:019f96ca-550a-746d-8eb8-05c5b68ec5b5
             status: 403
             title: You do not have permission to do this. Ask someone who does
             type: /problems/forbidden
@@ -57388,7 +57310,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_found
-            instance: urn:uuid:019f6870-a505-79fc-887b-f12d57d46983
+            instance: urn:uuid:019f96ca-5514-7c7e-9240-780ebd792ab3
             status: 404
             title: This was not found, or you do not have access to it. Check the address, or sign in with another account
             type: /problems/not_found
@@ -57416,7 +57338,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: stale
-            instance: urn:uuid:019f6870-a50f-71c2-ad03-41c4311899f7
+            instance: urn:uuid:019f96ca-551b-7065-983d-a35fd3f5ee0a
             status: 412
             title: Someone else has just changed this. Reload and try again
             type: /problems/stale
@@ -57433,7 +57355,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: version_required
-            instance: urn:uuid:019f6870-a52b-7da7-b096-42d22fc6ab29
+            instance: urn:uuid:019f96ca-5541-7fdb-a8ff-6fb382c7779d
             status: 428
             title: Fetch the resource first, then send its ETag in If-Match
             type: /problems/version_required
@@ -57461,7 +57383,8 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_signed_in
-            instance: urn:uuid:019f6870-a4b8-7c2d-a3dc-990fa1dc9b57
+            hint: Send the `access_token` from `POST …/sessions` as a bearer token. On a new service, run yepiao admin invite --role operator, send the link's `secret` to `POST …/invitations/accept` and sign in. Then call `POST …/communities` and `POST …/{community}/polls`, and follow `GET …/polls/{poll}/road`.
+            instance: urn:uuid:019f96ca-54ad-70de-8b18-13fcf0150428
             status: 401
             title: Sign in first
             type: /problems/not_signed_in
@@ -57483,7 +57406,7 @@ components:
               detail: Please fill this in
               pointer: /name
             hint: The fields are described under `communities_found` in /api/docs.
-            instance: urn:uuid:019f6870-a526-71bf-b665-fce44c16025d
+            instance: urn:uuid:019f96ca-5536-7a77-b3ce-027a68130c25
             status: 422
             title: Some fields need correcting
             type: /problems/field_invalid
@@ -57500,7 +57423,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_json
-            instance: urn:uuid:019f6870-a51e-778a-85fc-7cb49c5afb64
+            instance: urn:uuid:019f96ca-552d-74b6-89b3-00bf3fc15fae
             status: 415
             title: The request body must be JSON (application/json)
             type: /problems/not_json
