@@ -16,6 +16,7 @@ mod races;
 mod registering_at_once;
 mod request_errors;
 mod routes;
+mod routing;
 mod security;
 mod site;
 mod uploads;

@@ -1,7 +1,5 @@
 //! Matching requests to routes.
 
-#![cfg(test)]
-
 use actix_web::test::{TestRequest, call_and_read_body, init_service};
 use actix_web::{App, HttpRequest, HttpResponse};
 use yepiao_api::build_router;
