@@ -6213,7 +6213,7 @@ paths:
             - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question. Change the `items` with `PUT …/polls/{poll}`.
             - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
             - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `PUT …/notices/{notice}`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in the `override_reasons` of the next step, such as `POST …/open`.
             - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
@@ -10123,7 +10123,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Until the announcement, the chair can reopen nominations by calling `POST …/go-back` with `to` set to `nominating`.
             - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one
             - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form. The nominee calls `POST …/public/nominations/{number}/consent`, or staff send the signed `form` to `POST …/nominations/{nomination}/identify`.
             - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members. After seeing the nominee's ID, each reviewer sets `saw_document` to true in `POST …/nominations/{nomination}/reviews`.
@@ -11909,7 +11909,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
             - [`too_early`](/problems/too_early), for example: It is too early for this step. Wait, because voting opens and closes automatically at the announced times. To choose other times, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
             - [`too_late`](/problems/too_late), for example: It is too late for this step. To announce, choose `opens` and `closes` times in the future. If the poll missed its voting window, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`. A paper-only poll with ballots in boxes can still be counted after `POST …/open`. Voting cannot be extended once it has ended.
@@ -12085,7 +12085,7 @@ paths:
             - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
             - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first. Call `POST …/publish-roll`.
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `PUT …/notices/{notice}`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in the `override_reasons` of the next step, such as `POST …/open`.
             - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To continue without waiting, give a reason for each period in the `override_reasons` of `POST …/open-nomination`, `POST …/announce`, `POST …/open` or `POST …/make-final`. The reasons are published.
@@ -12235,7 +12235,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
             - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/public/trustee/messages`.
             - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first. Upload the credential authority's file to `POST …/voters/points`.
@@ -14251,7 +14251,7 @@ paths:
             - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
             - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
             - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
           headers:
             Yepiao-Request:
@@ -14411,7 +14411,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
           headers:
             Yepiao-Request:
@@ -14642,7 +14642,7 @@ paths:
             - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`place_unsupported`](/problems/place_unsupported): This community does not use its local rules, so it cannot hold an official vote. Choose its place again under “Community details”. If the place is not supported, ask the subdistrict office how to vote
             - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
             - [`official_totals_missing`](/problems/official_totals_missing): This roll began with registrations, so it may lack flats. Enter the community's figures under Official totals on the roll first. Enter or correct them with `PUT …/roll/official-totals`.
@@ -16349,7 +16349,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/opening`, which also freezes the voters. To freeze them earlier, or to use a credential authority, call `POST …/polls/{poll}/voters`.
             - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
             - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
@@ -16858,7 +16858,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
             - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again. To discard their keys, set `anew` to true.
             - [`team_member_twice`](/problems/team_member_twice): This account is already on the team. Each of the three team members needs their own account
@@ -17401,7 +17401,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
             - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again. To discard their keys, set `anew` to true.
           headers:
@@ -18073,7 +18073,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`voters_frozen`](/problems/voters_frozen): The voter list is already locked. Continue with `POST …/polls/{poll}/opening`.
           headers:
             Yepiao-Request:
@@ -18347,7 +18347,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/opening`, which also freezes the voters. To freeze them earlier, or to use a credential authority, call `POST …/polls/{poll}/voters`.
             - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
             - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
@@ -19118,7 +19118,8 @@ paths:
       description: |-
         With `take`, the rows become the next version of the roll, whose id is the response's `roll`. If
         some need review, you get `rows_wait`, and the import stays open at the URL in `Location`.
-        Without `take`, the roll does not change until you call `POST …/imports/{import}/take`.
+        Without `take`, rows that lack an ID number need review too, and the roll does not change until
+        you call `POST …/imports/{import}/take`.
 
         The rows go through the same checks as a spreadsheet, and the body may be as large: 16 MiB.
         Reports refer to `rows[0]` as line 2, as if line 1 held the headings. Only the chair and members
@@ -26440,7 +26441,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
           headers:
             Yepiao-Request:
               schema:
@@ -26562,7 +26563,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
           headers:
             Yepiao-Request:
               schema:
@@ -26858,7 +26859,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
           headers:
             Yepiao-Request:
               schema:
@@ -32639,7 +32640,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Until the announcement, the chair can reopen nominations by calling `POST …/go-back` with `to` set to `nominating`.
             - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
             - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
@@ -32741,7 +32742,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Until the announcement, the chair can reopen nominations by calling `POST …/go-back` with `to` set to `nominating`.
             - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
           headers:
@@ -32851,7 +32852,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Until the announcement, the chair can reopen nominations by calling `POST …/go-back` with `to` set to `nominating`.
             - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
             - [`forms_full`](/problems/forms_full): Too many nomination forms are waiting for review. Try a different internet connection, or take your ID card to a staff member and fill in a paper form
@@ -34925,7 +34926,7 @@ paths:
           description: |-
             - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/public/trustee/messages`.
             - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:
@@ -35111,7 +35112,7 @@ paths:
           description: |-
             - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted. Trustees sign with `POST …/public/trustee/signature`.
             - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed. Wait until the `stage` in `GET …/public/polls/{poll}/count` is `counted`, then call `POST …/publish-result`.
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:
@@ -35203,7 +35204,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:

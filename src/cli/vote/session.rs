@@ -159,6 +159,10 @@ pub(super) fn verify_identity(
     }
 
     if accepts("witness") {
+        print_error(lang.pick(
+            "已经用照片登记的，可以改用 --key-file。",
+            "if you have registered with a photo, use --key-file instead.",
+        ));
         let what = lang.pick(
             "请工作人员看证件，并告诉他这四位数字",
             "show a staff member your ID and these digits",

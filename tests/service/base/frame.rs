@@ -434,6 +434,14 @@ fn a_wrong_path_or_method_names_the_nearest_route_without_repeating_the_request(
             404,
             "POST /api/v1/communities/{community}/polls/{poll}/open",
         ),
+        ("POST /api/v1/login", 404, "POST /api/v1/sessions"),
+        ("POST /api/v1/public/polls/ID/votes", 404, "POST /api/v1/public/polls/{poll}/ballots"),
+        ("GET /api/v1/public/polls/ID/tally", 404, "GET /api/v1/public/polls/{poll}/result"),
+        (
+            "POST /api/v1/communities/ID/owners",
+            404,
+            "POST /api/v1/communities/{community}/roll/import-rows",
+        ),
         (&long, 404, "GET /api/v1/communities/{community}"),
     ] {
         for language in ["zh", "en"] {
@@ -442,7 +450,9 @@ fn a_wrong_path_or_method_names_the_nearest_route_without_repeating_the_request(
             assert!(hint.contains(&format!("`{nearest}`")), "{request}: {hint}");
         }
     }
-    assert_eq!(ask("GET /ID", "en").1, "There is no such route. See /api/docs.");
+    assert_eq!(ask("GET /ID", "en").1, "The routes are in /api/docs.");
+    assert!(ask("POST /api/v1/communities/ID/polls/ID/close", "en").1.contains("by itself"));
+    assert!(ask("GET /api/v1/public/polls/ID", "en").1.contains("publish-roll"));
 
     // A route that exists must not say whether its resource does.
     let missing = server.operator().get(&format!("/api/v1/communities/{SECRET}/claims/{SECRET}"));

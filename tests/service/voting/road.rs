@@ -138,6 +138,11 @@ fn publish_candidates<'s>(server: &'s Server, poll: &Announced<'_>) -> [Person<'
     let names = ["吴芳", "郑刚"];
     let colleagues = names.map(|name| json!({ "name": name, "side": "owners" }));
     let team = json!({ "chair_side": "office", "colleagues": colleagues, "key_holders": "team" });
+    let mut one_short = team.clone();
+    one_short["colleagues"].as_array_mut().unwrap().pop();
+    let refused = told.post(&poll.chair, &format!("{}/team", poll.path), &one_short);
+    assert_eq!(refused.problem(400, "bad_body")["errors"][0]["detail"], "应正好有 2 项");
+
     let team = told.post(&poll.chair, &format!("{}/team", poll.path), &team).ok(201);
     told.follow("POST", "/api/v1/invitations/accept");
     let colleagues = [0, 1].map(|index: usize| {
@@ -152,6 +157,11 @@ fn publish_candidates<'s>(server: &'s Server, poll: &Announced<'_>) -> [Person<'
         }
     }
     told.step(poll, "publish-candidates", &json!({ "rule": "strokes" })).ok(200);
+
+    let unit = json!({ "building": "1", "room": "101" });
+    let late = server.post(&forms, &json!({ "unit": unit, "name": OWNERS[0], "form": form() }));
+    let told = Directions::from_hint(&late, 409, "nomination_closed");
+    told.follow("POST", &format!("{}/go-back", poll.path));
     colleagues
 }
 

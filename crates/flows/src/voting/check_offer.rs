@@ -99,6 +99,13 @@ pub fn takes_photos(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bo
     Ok(polls.iter().filter_map(Poll::ends_at).all(|end| ctx.now < end - PHOTOS_CLOSE_BEFORE))
 }
 
+/// Whether a registration with a photo is possible now, and would count in this poll.
+pub fn takes_photos_for(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(accepts_checks(ctx, poll)?
+        && accepts_method(poll, Method::Photo)
+        && takes_photos(ctx, &poll.row.community_id)?)
+}
+
 /// Whether the polls that come next accept an approval by this method.
 pub(crate) fn is_accepted_next(
     ctx: &mut Context<'_>,

@@ -120,6 +120,14 @@ impl<'s> Checker<'s> {
             }
             self.check_fields(&fields, schema, pointer);
         } else if let Ok(items) = serde_json::from_str::<Vec<&RawValue>>(value.get()) {
+            if let Some(length) = keyword(schema, "minItems").as_u64()
+                && keyword(schema, "maxItems").as_u64() == Some(length)
+                && u64::try_from(items.len()) != Ok(length)
+            {
+                let messages =
+                    [format!("应正好有 {length} 项"), format!("Expected exactly {length} items")];
+                self.report(pointer, messages);
+            }
             for (index, item) in items.into_iter().enumerate() {
                 self.check(item, keyword(schema, "items"), &format!("{pointer}/{index}"));
             }

@@ -25,6 +25,14 @@ const MISSED_LAST_WORD: u32 = 6;
 /// How much more than the best suggestion another one may cost.
 const MARGIN: u32 = 1;
 
+/// Words that other APIs use, with the route that does their job here. Spelling cannot find these.
+const SYNONYMS: [(&[&str], &str); 4] = [
+    (&["login", "signin"], "POST /api/v1/sessions"),
+    (&["owners"], "POST /api/v1/communities/{community}/roll/import-rows"),
+    (&["vote", "votes"], "POST /api/v1/public/polls/{poll}/ballots"),
+    (&["tally"], "GET /api/v1/public/polls/{poll}/result"),
+];
+
 /// The documented routes.
 pub struct KnownRoutes {
     paths: Vec<KnownPath>,
@@ -190,24 +198,26 @@ impl KnownRoutes {
     }
 
     fn build_hint(&self, request: &HttpRequest) -> Text<String> {
-        let nearest = self.list_nearest(request.method(), request.path());
-        if nearest.is_empty() {
+        let path = request.path();
+        if path.contains("/polls/") && path.ends_with("/close") {
             return [
-                "没有这个接口。全部接口见 /api/docs。",
-                "There is no such route. See /api/docs.",
+                "投票按公告的时间自动结束，不能提前结束。",
+                "Voting closes by itself at the announced time, and never earlier.",
             ]
             .map(str::to_owned);
         }
 
+        let last = split(path).last().unwrap_or_default();
+        let nearest = match SYNONYMS.iter().find(|(words, _)| words.contains(&last)) {
+            Some((_, route)) if !path.contains("/papers/") => vec![format!("`{route}`")],
+            _ => self.list_nearest(request.method(), path),
+        };
+        if nearest.is_empty() {
+            return ["接口见 /api/docs。", "The routes are in /api/docs."].map(str::to_owned);
+        }
         [
-            format!(
-                "没有这个接口。您要找的是不是 {}？全部接口见 /api/docs。",
-                nearest.join(" 或 ")
-            ),
-            format!(
-                "There is no such route. Did you mean {}? See /api/docs.",
-                nearest.join(" or ")
-            ),
+            format!("您要找的是不是 {}？接口见 /api/docs。", nearest.join(" 或 ")),
+            format!("Did you mean {}? The routes are in /api/docs.", nearest.join(" or ")),
         ]
     }
 

@@ -34,6 +34,14 @@ pub(super) fn build_hint(request: &HttpRequest, code: Code) -> Option<Text<Strin
                 format!("The fields are described under `{operation}` in {page}."),
             ])
         }
+        // It must not depend on the poll, because a draft's existence is not public.
+        Code::NotFound if request.path().starts_with("/api/v1/public/polls/") => Some(
+            [
+                "组长调用 `POST …/publish-roll` 以后，表决才公开。",
+                "A poll is public only after the chair has called `POST …/publish-roll`.",
+            ]
+            .map(str::to_owned),
+        ),
         _ => find_hint(code.describe().code).map(|hint| hint.map(str::to_owned)),
     }
 }
@@ -49,6 +57,11 @@ pub fn find_hint(code: &str) -> Option<Text> {
 /// that can block a step needs a call that removes it.
 #[rustfmt::skip]
 const HINTS: &[(&[&str], Text)] = &[
+    (&["too_many_requests"], [
+        "按 Retry-After 响应头里的秒数等待，再重复这个请求。",
+        "Wait for the seconds in the Retry-After header, and repeat the request.",
+    ]),
+
     // Staff.
     (&["not_signed_in"], [
         "把 `POST …/sessions` 返回的 `access_token` 用作 Bearer 令牌。新装的服务：运行 yepiao admin invite --role operator，把链接中的 `secret` 提交到 `POST …/invitations/accept`，登录后依次调用 `POST …/v1/communities` 和 `POST …/{community}/polls`，其余接口见 `GET …/polls/{poll}/road`。",
@@ -169,6 +182,11 @@ const HINTS: &[(&[&str], Text)] = &[
         "List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to \
          `POST …/overlaps/{pair}`.",
     ]),
+    (&["claim_unknown"], [
+        "网址里填登记的 `number`，Yepiao-Secret 请求头里填它的 `key`；没有 `key` 的，填 `secret`。",
+        "Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If \
+         it has no key, send its `secret`.",
+    ]),
     (&["photos_not_offered"], [
         "服务没有公网 https 地址时，要先调用 `POST …/publish-roll` 才能用照片登记。投票快结束时不再接受照片，请改用 `POST …/attestations` 当面核对。",
         "Without a public https address, photos are accepted only after `POST …/publish-roll`. \
@@ -193,8 +211,9 @@ const HINTS: &[(&[&str], Text)] = &[
 
     // A poll's steps and notices.
     (&["wrong_state"], [
-        "工作人员可以用 `GET …/polls/{poll}/road` 查看进度。投票结束后，`GET …/public/polls/{poll}/count` 表示计票在等哪一步。",
-        "Staff can see the poll's progress in `GET …/polls/{poll}/road`. After voting, \
+        "工作人员可以用 `GET …/polls/{poll}/road` 查看进度。发布会议公告以前，组长可以用 `POST …/go-back` 退回。投票结束后，`GET …/public/polls/{poll}/count` 表示计票在等哪一步。",
+        "Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, \
+         the chair can return to an earlier state with `POST …/go-back`. After voting, \
          `GET …/public/polls/{poll}/count` shows what the count is waiting for.",
     ]),
     (&["too_early"], [
@@ -277,8 +296,9 @@ const HINTS: &[(&[&str], Text)] = &[
 
     // Nominations.
     (&["nomination_closed"], [
-        "用 `GET …/polls/{poll}/road` 查看当前阶段。",
-        "Check the stage in `GET …/polls/{poll}/road`.",
+        "用 `GET …/polls/{poll}/road` 查看当前阶段。发布会议公告以前，组长可以调用 `POST …/go-back`，把 `to` 设为 `nominating`，重新接受报名。",
+        "Check the stage in `GET …/polls/{poll}/road`. Until the announcement, the chair can \
+         reopen nominations by calling `POST …/go-back` with `to` set to `nominating`.",
     ]),
     (&["reviews_not_begun"], [
         "先由组长调用 `POST …/open-nomination`。如果不等期满，在 `override_reasons.roll` 中填写公开的理由。",

@@ -232,7 +232,8 @@ const fn describe_problem(code: RowCode) -> Text {
 ///
 /// With `take`, the rows become the next version of the roll, whose id is the response's `roll`. If
 /// some need review, you get `rows_wait`, and the import stays open at the URL in `Location`.
-/// Without `take`, the roll does not change until you call `POST …/imports/{import}/take`.
+/// Without `take`, rows that lack an ID number need review too, and the roll does not change until
+/// you call `POST …/imports/{import}/take`.
 ///
 /// The rows go through the same checks as a spreadsheet, and the body may be as large: 16 MiB.
 /// Reports refer to `rows[0]` as line 2, as if line 1 held the headings. Only the chair and members

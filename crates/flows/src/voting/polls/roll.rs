@@ -31,7 +31,7 @@ use crate::voting::polls::{
     Action, CommunityAccess, Context, Error, LockedPoll, Poll, Refusal, WaiverReasons, apply,
     load_public,
 };
-use crate::{Explanation, Faults, FieldError, InvalidField, OptionExt, Result, ResultExt as _};
+use crate::{Explanation, Faults, InvalidField, OptionExt, Result, ResultExt as _};
 
 /// Publishes a version of the community's roll. Replaces a version published before.
 pub fn publish_roll(
@@ -42,9 +42,11 @@ pub fn publish_roll(
 ) -> Result<()> {
     let stored = match rolls::open_part(ctx, access.community(), version, &poll.scope) {
         Err(Error::NotFound) => {
-            return Err(
-                Refusal::Field { field: "roll_version", reason: FieldError::Unknown }.into()
-            );
+            let messages = [
+                "名册没有这个版本。请先采用导入的名册，再填 road 里的 next.roll_version",
+                "The roll has no such version. Take the import, then send next.roll_version from road",
+            ];
+            return Err(Error::field("/roll_version", "unknown", messages));
         }
         stored => stored?,
     };

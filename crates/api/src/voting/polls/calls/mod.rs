@@ -65,7 +65,7 @@ pub(super) fn list_calls(
     let mut calls: Vec<Template> = Vec::new();
     // Owners can register at any time, but it is quickest before the clock starts.
     let awaits_announcement = next.is_some_and(|next| next.action == StepAction::Announce);
-    if awaits_announcement && check_offer::takes_photos(ctx, &poll.row.community_id)? {
+    if awaits_announcement && check_offer::takes_photos_for(ctx, poll)? {
         calls.extend(templates::REGISTER);
     }
 

@@ -15,7 +15,7 @@ pub(super) const PUBLISH_ROLL: Template = Template(Chair, "POST", "…/publish-r
     "公示名册。`roll_version` 见 `next.roll_version`。",
     "Publish the roll. Take `roll_version` from `next.roll_version`.",
 ]);
-pub(super) const REGISTER: [Template; 5] = [
+pub(super) const REGISTER: [Template; 6] = [
     Template(Owner, "POST", "/public/communities/{community}/claims", [
         "要用手机投票的业主先登记，`way` 填 `photo`，并保存返回的 `key`。",
         "Each owner who will vote by phone registers with `way` set to `photo`, and keeps the `key`.",
@@ -33,9 +33,13 @@ pub(super) const REGISTER: [Template; 5] = [
         "查看登记及其 ETag。",
         "Read a registration and its ETag.",
     ]),
+    Template(Staff, "GET", "/communities/{community}/claims/{claim}/files/{file}", [
+        "下载 `enrolment.photo`，与姓名和 `code` 核对。",
+        "Download `enrolment.photo`, and compare it with the name and the `code`.",
+    ]),
     Template(Staff, "POST", "/communities/{community}/claims/{claim}/confirm", [
-        "不经手通知单的成员核对照片，再提交 {}。",
-        "A member who does not handle the slips checks the photo, and sends an empty object.",
+        "不经手通知单的成员提交 {}，If-Match 填上面的 ETag。",
+        "A member who does not handle the slips sends an empty object, with that ETag in If-Match.",
     ]),
 ];
 pub(super) const NOMINATE: Template = Template(Owner, "POST", "/public/polls/{poll}/nominations/forms", [
@@ -145,8 +149,8 @@ pub(super) const VOTE_ONLINE: &[Template] = &[
         "Prove that you hold the credential, and get a `pairing`.",
     ]),
     Template(Owner, "POST", "/public/polls/{poll}/cast-sessions/check", [
-        "登记已通过的业主把 `key` 放在 `passes` 里，得到 `access_token`，跳过下面三步。",
-        "An owner whose registration is approved sends its `key` in `passes`, gets an \
+        "登记对这次表决有效的业主把 `key` 放在 `passes` 里，得到 `access_token`，跳过下面三步。",
+        "An owner whose registration counts in this poll sends its `key` in `passes`, gets an \
          `access_token` and skips the next three calls.",
     ]),
     Template(Staff, "POST", "…/attestations/look", [
