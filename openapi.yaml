@@ -800,7 +800,8 @@ paths:
         "403":
           description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the
             status. Use the phone that registered, or move the registration to this one. Send the registration's `key`
-            as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+            as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a
+            `way` has no key, so register again with `way` set to `photo`."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "404":
           description: |-
@@ -816,7 +817,8 @@ paths:
         "410":
           description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another
             phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the
-            secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+            secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has
+            no key, so register again with `way` set to `photo`."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "415":
           description: |-
@@ -871,7 +873,8 @@ paths:
         "403":
           description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the
             status. Use the phone that registered, or move the registration to this one. Send the registration's `key`
-            as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+            as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a
+            `way` has no key, so register again with `way` set to `photo`."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "404":
           description: |-
@@ -887,7 +890,8 @@ paths:
         "410":
           description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another
             phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the
-            secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+            secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has
+            no key, so register again with `way` set to `photo`."
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "415":
           description: |-
@@ -5705,7 +5709,7 @@ components:
           seats:
             type: integer
             format: int32
-            description: "Number of seats, within the rule set's limits."
+            description: "Number of seats. Under the national rules, a whole committee has 5, 7, 9 or 11."
             minimum: 1
           text: {type: string, description: The full text of the question. It can be empty., maxLength: 200000}
           title: {type: string, description: The question as printed on the ballot., maxLength: 200, minLength: 1}

@@ -26550,7 +26550,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "403":
-          description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+          description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so register again with `way` set to `photo`."
           headers:
             Yepiao-Request:
               schema:
@@ -26588,7 +26588,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+          description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so register again with `way` set to `photo`."
           headers:
             Yepiao-Request:
               schema:
@@ -26846,7 +26846,7 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
-          description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+          description: "- [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so register again with `way` set to `photo`."
           headers:
             Yepiao-Request:
               schema:
@@ -26884,7 +26884,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`."
+          description: "- [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so register again with `way` set to `photo`."
           headers:
             Yepiao-Request:
               schema:
@@ -45283,7 +45283,7 @@ components:
           seats:
             type: integer
             format: int32
-            description: Number of seats, within the rule set's limits.
+            description: Number of seats. Under the national rules, a whole committee has 5, 7, 9 or 11.
             minimum: 1
           text:
             type: string

@@ -95,7 +95,11 @@ impl Workspace {
         for member in MEMBERS {
             self.begin(member).assert_success();
         }
-        for _ in 0..3 {
+        // The first command can be repeated as it is, as its output says.
+        for member in MEMBERS {
+            self.begin(member).assert_success();
+        }
+        for _ in 0..2 {
             for member in MEMBERS {
                 self.continue_ceremony(member).assert_success();
             }
@@ -590,6 +594,11 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
                 .concat(),
         )
         .assert_success();
+    let other_seat = ["--member", "2", "--members", "3", "--threshold", "2"];
+    let command = ["ceremony", "--key", "new.key", "--folder", "other table"];
+    workspace
+        .trustee(&[command.as_slice(), &other_seat].concat())
+        .refused(2, "new.key: this key was made with another --member");
     workspace
         .sign(FIRST, "new.key", "1.sig")
         .refused(2, "new.key: this trustee's key ceremony is not finished yet");

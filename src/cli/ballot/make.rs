@@ -106,15 +106,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
     let selections =
         read_choices(&files::read_text(choices_path, lang)?, &election.parameters().questions)
-            .ok_or_else(|| {
-                unusable(
-                    choices_path,
-                    lang.pick(
-                        "不是每个问题一个 0/1 数组的 JSON",
-                        "expected JSON with an array of 0s and 1s for each question",
-                    ),
-                )
-            })?;
+            .ok_or_else(|| unusable(choices_path, lang.select(CHOICES_FORMAT)))?;
 
     let mut rng = crate::cli::random(lang)?;
     let sealed = Sealer::new(&election)
@@ -143,6 +135,13 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     print_error(&format!("{}: {}", lang.pick("查票码", "tracker"), tracker(&ballot)));
     Ok(Exit::Good)
 }
+
+/// The error for a file that [`read_choices`] cannot parse.
+pub(in crate::cli) const CHOICES_FORMAT: [&str; 2] = [
+    "不是每个问题一个 0/1 数组的 JSON。可以弃权的问题，数组开头多一位表示弃权；这一位是 1，其余都要是 0",
+    "expected JSON with an array of 0s and 1s for each question. If a question allows a blank vote, \
+     an extra first entry stands for that, and excludes the others",
+];
 
 /// Parses one row of zeros and ones per question. If the question allows blank votes, the first
 /// value is the blank flag.

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
 #[cfg(feature = "service")]
-pub(super) use make::read_choices;
+pub(super) use make::{CHOICES_FORMAT, read_choices};
 use yepiao_election::archive::{Payload, Reader};
 use yepiao_election::credential::CredentialList;
 use yepiao_election::language::Language;

@@ -110,15 +110,25 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         return Err(CommandError(format!("{}: {text}", shown(folder))));
     }
 
-    let mut key = match new_member {
-        Some(member) => begin(matches, key_path, *member, lang)?,
-        None => Key::open(key_path, matches, lang)?,
+    let seat = new_member.map(|member| read_seat(matches, *member, lang)).transpose()?;
+    let mut key = match seat {
+        Some(seat) if !key_path.exists() => begin(matches, key_path, seat, lang)?,
+        _ => Key::open(key_path, matches, lang)?,
     };
     let Some((index, shape)) = key.custody().seat() else {
         let text = lang
             .pick("这是一人一把的钥匙，不是共管钥匙", "this is an individual key, not a joint key");
         return Err(CommandError(format!("{}: {text}", shown(key_path))));
     };
+
+    if seat.is_some_and(|seat| seat != (index, shape)) {
+        let text = lang.pick(
+            "这把钥匙第一次运行时的 --member、--members 或 --threshold 与这次不同；请去掉它们，或者另起一个文件名",
+            "this key was made with another --member, --members or --threshold; omit them, or choose \
+             another name",
+        );
+        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+    }
 
     let table = read_message_table(folder, shape.members(), lang)?;
     let advanced = key.custody_mut().advance(&table, &mut random(lang)?);
@@ -141,19 +151,28 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     Ok(Exit::Good)
 }
 
-/// Creates the member's key file on the first run.
-fn begin<'p>(
+/// Returns the member's number and the size of the group.
+fn read_seat(
     matches: &ArgMatches,
-    key_path: &'p Path,
     member: u32,
     lang: Language,
-) -> Result<Key<'p>, CommandError> {
-    vault::ensure_absent(key_path, lang)?;
+) -> Result<(usize, Shape), CommandError> {
     let number = |name: &str| matches.get_one::<u32>(name).copied().unwrap_or_default();
     let count = |number: u32| usize::try_from(number).unwrap_or_default();
     let shape = Shape::new(count(number("members")), number("threshold"))
         .map_err(|fault| CommandError(format!("--members, --threshold: {}", fault.say(lang))))?;
-    let custody = Custody::member("", shape, count(member), &mut random(lang)?);
+    Ok((count(member), shape))
+}
+
+/// Creates the member's key file on the first run.
+fn begin<'p>(
+    matches: &ArgMatches,
+    key_path: &'p Path,
+    (member, shape): (usize, Shape),
+    lang: Language,
+) -> Result<Key<'p>, CommandError> {
+    vault::ensure_absent(key_path, lang)?;
+    let custody = Custody::member("", shape, member, &mut random(lang)?);
     let custody =
         custody.map_err(|fault| CommandError(format!("--member: {}", fault.say(lang))))?;
     Key::begin(key_path, &custody, matches, lang)

@@ -32,7 +32,7 @@ use yepiao_election::log::opening::Opening;
 use yepiao_election::parameters::Election;
 use zeroize::Zeroizing;
 
-use super::ballot::read_choices;
+use super::ballot::{CHOICES_FORMAT, read_choices};
 use super::client::Client;
 use super::files::{self, NewFile};
 use super::terminal::{print, print_error, printable};
@@ -214,10 +214,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     let selections: Vec<Selection> = match matches.get_one::<PathBuf>("choices") {
         None => ask::choices(questions, lang)?,
         Some(path) => read_choices(&files::read_text(path, lang)?, questions).ok_or_else(|| {
-            let what = lang.pick(
-                "不是每个问题一个 0/1 数组的 JSON",
-                "expected JSON with an array of 0s and 1s for each question",
-            );
+            let what = lang.select(CHOICES_FORMAT);
             CommandError(format!("{}: {what}", super::terminal::shown(path)))
         })?,
     };

@@ -432,9 +432,10 @@ const HINTS: &[(&[&str], Text)] = &[
          `POST …/public/polls/{poll}/cast-sessions/token`.",
     ]),
     (&["registration_key_needed", "registration_moved"], [
-        "请发送登记的 `key`；换了手机的，用 `POST …/public/claims/{number}/move` 取得新的。",
+        "请发送登记的 `key`；换了手机的，用 `POST …/public/claims/{number}/move` 取得新的。没有填 `way` 的登记没有 `key`，请把 `way` 设为 `photo` 重新登记。",
         "Send the registration's `key` as the secret. A new phone gets one from \
-         `POST …/public/claims/{number}/move`.",
+         `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so \
+         register again with `way` set to `photo`.",
     ]),
     (&["photo_missing"], [
         "业主用 `PUT …/public/claims/{number}/photo` 上传照片；当面核对用 `POST …/check-requests/confirm`。",

@@ -16456,7 +16456,7 @@ export interface components {
             scope: components["schemas"]["ElectionScope"];
             /**
              * Format: int32
-             * @description Number of seats, within the rule set's limits.
+             * @description Number of seats. Under the national rules, a whole committee has 5, 7, 9 or 11.
              */
             seats: number;
             /** @description The full text of the question. It can be empty. */
@@ -41238,7 +41238,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. */
+            /** @description - [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so register again with `way` set to `photo`. */
             403: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41278,7 +41278,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. */
+            /** @description - [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so register again with `way` set to `photo`. */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41494,7 +41494,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
-            /** @description - [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. */
+            /** @description - [`registration_key_needed`](/problems/registration_key_needed): A receipt only shows the status. Use the phone that registered, or move the registration to this one. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so register again with `way` set to `photo`. */
             403: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41534,7 +41534,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. */
+            /** @description - [`registration_moved`](/problems/registration_moved): This registration has moved to another phone. If you did not move it, register again and tell the staff. Send the registration's `key` as the secret. A new phone gets one from `POST …/public/claims/{number}/move`. A registration without a `way` has no key, so register again with `way` set to `photo`. */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */

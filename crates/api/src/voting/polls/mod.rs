@@ -107,7 +107,7 @@ enum NewItem {
         text: String,
         /// Whether all seats are elected or only vacant ones.
         scope: ElectionScope,
-        /// Number of seats, within the rule set's limits.
+        /// Number of seats. Under the national rules, a whole committee has 5, 7, 9 or 11.
         #[schema(minimum = 1)]
         seats: u16,
         /// Maximum number of alternates (候补).
