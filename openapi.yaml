@@ -806,7 +806,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "409":
           description: |-
@@ -879,7 +879,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "409":
           description: |-
@@ -953,7 +953,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/OtherError"}
 

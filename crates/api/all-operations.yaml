@@ -26441,7 +26441,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
           headers:
             Yepiao-Request:
               schema:
@@ -26563,7 +26563,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
           headers:
             Yepiao-Request:
               schema:
@@ -26859,7 +26859,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
           headers:
             Yepiao-Request:
               schema:

@@ -610,6 +610,7 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
     );
     assert!(!workspace.exists("1.sig"));
     workspace.sign(FIRST, "1.key", "1.sig").assert_success();
+    workspace.begin(1).refused(2, "1.key: this key was used for a poll");
 }
 
 #[test]

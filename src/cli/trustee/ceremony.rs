@@ -121,6 +121,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         return Err(CommandError(format!("{}: {text}", shown(key_path))));
     };
 
+    // A key can sign only one poll, so a first run must never pick up one that is spent.
+    if seat.is_some() && key.custody().locked_to().is_some() {
+        let text = lang.pick(
+            "这把钥匙已经用于一次表决；新的表决请另起一个文件名，并换一个文件夹",
+            "this key was used for a poll; for a new one, choose another name and folder",
+        );
+        return Err(CommandError(format!("{}: {text}", shown(key_path))));
+    }
     if seat.is_some_and(|seat| seat != (index, shape)) {
         let text = lang.pick(
             "这把钥匙第一次运行时的 --member、--members 或 --threshold 与这次不同；请去掉它们，或者另起一个文件名",

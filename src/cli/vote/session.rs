@@ -160,8 +160,8 @@ pub(super) fn verify_identity(
 
     if accepts("witness") {
         print_error(lang.pick(
-            "已经用照片登记的，可以改用 --key-file。",
-            "if you have registered with a photo, use --key-file instead.",
+            "登记对这次表决有效的，可以改用 --key-file。",
+            "if you have a registration that counts in this poll, use --key-file instead.",
         ));
         let what = lang.pick(
             "请工作人员看证件，并告诉他这四位数字",

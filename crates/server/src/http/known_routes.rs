@@ -209,7 +209,9 @@ impl KnownRoutes {
 
         let last = split(path).last().unwrap_or_default();
         let nearest = match SYNONYMS.iter().find(|(words, _)| words.contains(&last)) {
-            Some((_, route)) if !path.contains("/papers/") => vec![format!("`{route}`")],
+            Some((_, route)) if route.starts_with(request.method().as_str()) => {
+                vec![format!("`{route}`")]
+            }
             _ => self.list_nearest(request.method(), path),
         };
         if nearest.is_empty() {

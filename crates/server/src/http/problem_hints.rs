@@ -37,8 +37,9 @@ pub(super) fn build_hint(request: &HttpRequest, code: Code) -> Option<Text<Strin
         // It must not depend on the poll, because a draft's existence is not public.
         Code::NotFound if request.path().starts_with("/api/v1/public/polls/") => Some(
             [
-                "组长调用 `POST …/publish-roll` 以后，表决才公开。",
-                "A poll is public only after the chair has called `POST …/publish-roll`.",
+                "如果表决本身也找不到，它可能还是草稿：组长调用 `POST …/publish-roll` 以后才公开。",
+                "If the poll itself is not found, it may be a draft. It becomes public when the \
+                 chair calls `POST …/publish-roll`.",
             ]
             .map(str::to_owned),
         ),
@@ -183,9 +184,9 @@ const HINTS: &[(&[&str], Text)] = &[
          `POST …/overlaps/{pair}`.",
     ]),
     (&["claim_unknown"], [
-        "网址里填登记的 `number`，Yepiao-Secret 请求头里填它的 `key`；没有 `key` 的，填 `secret`。",
-        "Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If \
-         it has no key, send its `secret`.",
+        "在 Yepiao-Secret 请求头里填登记的 `key`；没有 `key` 或者要换手机的，填 `secret`。网址里有 `number` 的，也请核对。",
+        "Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, \
+         send its `secret`. Also check any `number` in the path.",
     ]),
     (&["photos_not_offered"], [
         "服务没有公网 https 地址时，要先调用 `POST …/publish-roll` 才能用照片登记。投票快结束时不再接受照片，请改用 `POST …/attestations` 当面核对。",

@@ -41141,7 +41141,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+             *     - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
              */
             404: {
                 headers: {
@@ -41251,7 +41251,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+             *     - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
              */
             404: {
                 headers: {
@@ -41507,7 +41507,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Put the registration's `number` in the path, and its `key` in the Yepiao-Secret header. If it has no key, send its `secret`.
+             *     - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong. Send the registration's `key` in the Yepiao-Secret header. If it has none, or to move it, send its `secret`. Also check any `number` in the path.
              */
             404: {
                 headers: {
