@@ -159,15 +159,16 @@ pub(super) fn verify_identity(
     }
 
     if accepts("witness") {
-        print_error(lang.pick(
-            "登记对这次表决有效的，可以改用 --key-file。",
-            "if you have a registration that counts in this poll, use --key-file instead.",
-        ));
         let what = lang.pick(
             "请工作人员看证件，并告诉他这四位数字",
             "show a staff member your ID and these digits",
         );
         print_error(&format!("{what}: {}", session.pairing));
+        // This comes second, because programs read the digits from the first line.
+        print_error(lang.pick(
+            "登记对这次表决有效的，可以改用 --key-file。",
+            "if you have a registration that counts in this poll, use --key-file instead.",
+        ));
         return wait_for_confirmation(client, election, slip, session, rng, lang);
     }
 

@@ -447,6 +447,11 @@ fn a_wrong_path_or_method_names_the_nearest_route_without_repeating_the_request(
             404,
             "POST /api/v1/communities/{community}/polls/{poll}/papers/tally",
         ),
+        (
+            "GET /api/v1/communities/ID/polls/ID/papers/tally",
+            405,
+            "POST /api/v1/communities/{community}/polls/{poll}/papers/tally",
+        ),
         (&long, 404, "GET /api/v1/communities/{community}"),
     ] {
         for language in ["zh", "en"] {

@@ -208,8 +208,11 @@ impl KnownRoutes {
         }
 
         let last = split(path).last().unwrap_or_default();
+        // Tellers have a tally of their own, which spelling finds.
+        let is_paper_count =
+            path.contains("/papers/") || (last == "tally" && request.method() != Method::GET);
         let nearest = match SYNONYMS.iter().find(|(words, _)| words.contains(&last)) {
-            Some((_, route)) if route.starts_with(request.method().as_str()) => {
+            Some((_, route)) if !is_paper_count => {
                 vec![format!("`{route}`")]
             }
             _ => self.list_nearest(request.method(), path),
