@@ -115,6 +115,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (127, "homes", include_str!("0127-homes.sql")),
     (128, "canvasser-invitations", include_str!("0128-canvasser-invitations.sql")),
     (129, "photo-rejections", include_str!("0129-photo-rejections.sql")),
+    (130, "poll-purposes", include_str!("0130-poll-purposes.sql")),
 ];
 
 #[cfg(test)]

@@ -14,6 +14,11 @@ const MIGRATIONS: &str = "schema_migrations";
 /// log has that too, and the ticks stay in `box_ticks`.
 const DROPPED: &str = "ticked_stairs";
 
+/// Version 0.8.0 moves the links between polls to `poll_origins`. Each query gives the old values.
+const REVOTES: &str = "(SELECT poll_id, follows AS tied_poll_id FROM poll_origins WHERE purpose = 'revote') AS revotes";
+const RUN_OFF_OF: &str = "(SELECT o.follows FROM poll_origins o WHERE o.poll_id = poll_agendas.poll_id AND purpose = 'run_off')";
+const REPEAT_OF: &str = "CASE WHEN purpose = 'repeat' THEN follows END";
+
 /// `polls.meaning` without the one value that a migration fills in. See `first_meetings.rs`.
 const POLL_MEANING: &str = r#"REPLACE(
     REPLACE(meaning, '"is_first_meeting":true', '"is_first_meeting":null'),
@@ -65,17 +70,26 @@ impl Engine {
 
     /// Returns the given columns of every row as JSON.
     pub(crate) fn rows(&mut self, table: &str, columns: &[String]) -> QueryResult<Vec<String>> {
+        let has_purposes =
+            self.texts("SELECT purpose AS text FROM poll_origins WHERE 1 = 0").is_ok();
         let columns = columns.iter().map(|column| match (table, column.as_str()) {
+            ("poll_agendas", "follows") if has_purposes => RUN_OFF_OF,
+            ("poll_origins", "repeat_of") if has_purposes => REPEAT_OF,
             ("polls", "meaning") => POLL_MEANING,
             // A migration resets this to have the roll indexed again.
             ("rolls", "is_indexed") => "NULL",
             (_, column) => column,
         });
         let columns = columns.collect::<Vec<_>>().join(", ");
+        let source = match self {
+            _ if table == "revotes" && has_purposes => REVOTES.to_owned(),
+            Self::Sqlite(_) => table.to_owned(),
+            Self::Postgres(_) => format!("public.{table}"),
+        };
         let query = match self {
-            Self::Sqlite(_) => format!("SELECT json_array({columns}) AS text FROM {table}"),
+            Self::Sqlite(_) => format!("SELECT json_array({columns}) AS text FROM {source}"),
             Self::Postgres(_) => {
-                format!("SELECT json_build_array({columns})::text AS text FROM public.{table}")
+                format!("SELECT json_build_array({columns})::text AS text FROM {source}")
             }
         };
 

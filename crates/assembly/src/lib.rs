@@ -21,7 +21,8 @@
 //! | `filing` | what an office asks for when a result is filed |
 //! | `scope` | how titles and notices name the part of the community that decides |
 //! | `fund` | which costs are split over the units |
-//! | `term` | the term of a committee, and what changes its members |
+//! | `term` | the term of a committee, its people and its duties |
+//! | `seats` | who holds which seat, computed from a term's facts |
 //! | `agreed_shares` | shares of a cost by agreed weights, and what is published of them |
 //! | `list` | the rules of non-secret consultations |
 //! | `place` | what staff are told about a province or city |
@@ -84,6 +85,8 @@ pub mod roll_import;
 #[cfg(feature = "service")]
 pub mod scope;
 pub mod search;
+#[cfg(feature = "service")]
+pub mod seats;
 #[cfg(feature = "service")]
 pub mod short_code;
 pub mod spelling;

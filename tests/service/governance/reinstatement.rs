@@ -42,12 +42,23 @@ fn follow_task(community: &TermCommunity<'_>, chair: &Person<'_>) -> Value {
     current(chair, &community.id)
 }
 
-fn correcting_the_roll_offers_to_reinstate_the_member(server: &Server) {
+fn correcting_the_roll_reinstates_the_member(server: &Server) {
     let (community, chair) = unseat_by_mistake(server);
     community.correct_owner(&chair, "102", &json!({ "name": "李四" }));
 
-    assert_eq!(follow_task(&community, &chair)["members"], community.first["members"]);
+    assert_eq!(current(&chair, &community.id)["members"], community.first["members"]);
+    assert!(community.public("board").contains("更正：业主委员会成员变动公告（李四）"));
     assert!(!list_kinds(&read_list(&chair, &community.id)).contains(&"reinstate_member"));
+}
+
+fn the_roll_does_not_undo_a_sale_that_a_person_recorded(server: &Server) {
+    let (community, chair) = set_up(server);
+    community.record(&chair, "sold_flat", "李四").ok(201);
+    for name in ["吴兰", "李四"] {
+        community.correct_owner(&chair, "102", &json!({ "name": name }));
+    }
+
+    assert_eq!(names(&current(&chair, &community.id), "left"), ["李四"]);
 }
 
 fn an_alternate_gives_the_seat_back_first(server: &Server) {
@@ -94,6 +105,7 @@ fn a_director_cannot_pass_the_seat_to_the_buyer_alone(server: &Server) {
 stories!(
     a_director_cannot_pass_the_seat_to_the_buyer_alone,
     a_typo_in_ones_own_flat_can_be_corrected,
-    correcting_the_roll_offers_to_reinstate_the_member,
+    correcting_the_roll_reinstates_the_member,
+    the_roll_does_not_undo_a_sale_that_a_person_recorded,
     an_alternate_gives_the_seat_back_first
 );

@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 
 use crate::duties::{Duty, Law};
-use crate::term::{Event, Office, Term};
+use crate::term::{Event, Member, Office, Term};
 
 /// A duty that has arisen.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -20,20 +20,25 @@ pub struct TermDuty {
 impl Term {
     /// Whether so few members are left that a whole committee has to be elected.
     pub fn has_too_few(&self, law: &Law) -> bool {
-        let seats = usize::from(self.seats);
+        let seats = usize::from(self.seats());
         law.has_too_few(seats.saturating_sub(self.count_vacancies()), seats)
+    }
+
+    /// Whether the committee never had enough members, or has lost too many.
+    pub fn lacks_members(&self, law: &Law) -> bool {
+        self.is_below_minimum() || self.has_too_few(law)
     }
 
     /// Whether the election of the next committee (换届) is due.
     pub fn is_renewal_due(&self, law: &Law, today: Date) -> bool {
-        law.due(Duty::BeginRenewal, self.ends_on).is_some_and(|due| due <= today)
+        law.due(Duty::BeginRenewal, self.ends_on()).is_some_and(|due| due <= today)
     }
 
     /// Lists outstanding duties for the term's current state, then those for each event.
     pub fn list_duties(&self, law: &Law, today: Date) -> Vec<TermDuty> {
         let mut open = Vec::new();
         if !self.has_ended(today) {
-            let departures = self.events.iter().filter(|event| self.ends_seat(event));
+            let departures = self.events().iter().filter(|event| self.seating.ends_seat(event));
             let changed_on = departures.map(|event| event.day).max().unwrap_or(self.starts_on);
             let leaderless_since = self.find_directors_departure().unwrap_or(self.starts_on);
             open.extend(
@@ -49,7 +54,7 @@ impl Term {
         }
 
         let next_election = if self.is_annulled() { Duty::ElectAnew } else { Duty::BeginRenewal };
-        open.push((next_election, self.ends_on));
+        open.push((next_election, self.ends_on()));
 
         let of_term = open.into_iter().map(|(duty, since)| TermDuty {
             duty,
@@ -57,7 +62,9 @@ impl Term {
             event: None,
             member: None,
         });
-        of_term.chain(self.events.iter().flat_map(|event| self.list_event_duties(event))).collect()
+        of_term
+            .chain(self.events().iter().flat_map(|event| self.list_event_duties(event)))
+            .collect()
     }
 
     /// The later of the term's start date and the day it was recorded.
@@ -75,7 +82,7 @@ impl Term {
         self.members
             .iter()
             .filter(|member| member.office == Office::Director)
-            .filter_map(|member| member.left_on)
+            .filter_map(Member::left_on)
             .max()
     }
 
@@ -88,14 +95,8 @@ impl Term {
         self.handed_over_on.is_none() && (self.poll.is_some() || !is_entered_late)
     }
 
-    /// Whether the event vacates a seat. An alternate's departure does not.
-    pub(super) fn ends_seat(&self, event: &Event) -> bool {
-        event.kind.is_departure()
-            && self.find_member(&event.member).is_some_and(|member| member.seated_on.is_some())
-    }
-
     fn list_event_duties(&self, event: &Event) -> Vec<TermDuty> {
-        let duties: &[Duty] = if self.ends_seat(event) {
+        let duties: &[Duty] = if self.seating.ends_seat(event) {
             &[Duty::ReturnPapers, Duty::FileChange]
         } else {
             &[Duty::FileChange]

@@ -1,7 +1,7 @@
-//! The term (任期) of an owners' committee: its seats, members and alternates, and the dated events
-//! that change them.
+//! The term (任期) of an owners' committee: its dates, people and facts. Who holds a seat is
+//! computed from those facts by [`seats`](crate::seats).
 
-mod annulment;
+mod changes;
 pub(super) mod day;
 mod duties;
 pub mod length;
@@ -9,12 +9,11 @@ pub mod notices;
 pub mod ownership;
 pub mod proposal;
 mod recall;
-mod size;
+mod stored;
 
 #[cfg(test)]
 mod tests;
 
-pub use annulment::SuspendedRole;
 pub use duties::TermDuty;
 use std::collections::BTreeMap;
 
@@ -23,10 +22,14 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::role::Role;
+use crate::seats::{Dated, Fact, Place, Seating, replay};
+pub use crate::seats::{Event, EventKind};
 use crate::term::ownership::Holding;
 use crate::term::proposal::{Proposal, Side, Typist};
 use crate::term::recall::RecallDraft;
-use crate::term::size::AddedSeats;
+
+/// The usual minimum size of a committee (业主大会和业主委员会指导规则 31).
+const DEFAULT_MIN_MEMBERS: usize = 5;
 
 /// A member's position. The committee elects its own officers.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -77,12 +80,6 @@ pub struct Member {
     /// The name, with namesakes distinguished as on the ballot.
     pub name: String,
     pub office: Office,
-    /// When the member took their seat, or `None` for an alternate.
-    #[serde(with = "day::optional")]
-    pub seated_on: Option<Date>,
-    /// The first day without the seat.
-    #[serde(with = "day::optional")]
-    pub left_on: Option<Date>,
     pub candidacy: Option<Candidacy>,
     /// `None` if the member was not found on the roll, or if a later committee exists.
     pub holding: Option<Holding>,
@@ -95,15 +92,27 @@ pub struct Member {
     /// Recall restrictions still apply to them.
     #[serde(default)]
     pub former_namesakes: Vec<String>,
+    #[serde(skip)]
+    place: Place,
 }
 
 impl Member {
+    pub fn new(id: String, name: String, holding: Option<Holding>) -> Self {
+        Self { id, name, holding, ..Self::default() }
+    }
+
     pub const fn standing(&self) -> Standing {
-        match (self.seated_on, self.left_on) {
-            (_, Some(_)) => Standing::Left,
-            (Some(_), None) => Standing::Sitting,
-            (None, None) => Standing::Alternate,
-        }
+        self.place.standing()
+    }
+
+    /// When the member took their seat, or `None` for an alternate.
+    pub const fn seated_on(&self) -> Option<Date> {
+        self.place.seated_on
+    }
+
+    /// The first day without the seat.
+    pub const fn left_on(&self) -> Option<Date> {
+        self.place.left_on
     }
 
     /// The question of a recall (罢免).
@@ -128,55 +137,8 @@ impl Member {
 
     /// Whether a roll change requires someone to confirm that this member is still an owner.
     pub fn is_in_doubt(&self) -> bool {
-        self.left_on.is_none() && self.holding.as_ref().is_some_and(|holding| holding.is_in_doubt)
+        self.left_on().is_none() && self.holding.as_ref().is_some_and(|holding| holding.is_in_doubt)
     }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
-#[serde(rename_all = "snake_case")]
-#[strum(serialize_all = "snake_case")]
-pub enum EventKind {
-    Resigned,
-    SoldFlat,
-    /// Death, or loss of legal capacity.
-    Incapacity,
-    /// The owners recalled the member (罢免).
-    Recalled,
-    /// 递补: an alternate takes a vacant seat.
-    SteppedIn,
-    /// 补选: the assembly fills a vacant seat.
-    Elected,
-}
-
-impl EventKind {
-    pub const fn is_departure(self) -> bool {
-        !matches!(self, Self::SteppedIn | Self::Elected)
-    }
-}
-
-/// A change in membership.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct Event {
-    pub id: String,
-    pub kind: EventKind,
-    /// The member's id.
-    pub member: String,
-    #[serde(with = "day")]
-    pub day: Date,
-    /// The poll that decided it.
-    pub poll: Option<String>,
-    /// The id of its notice on the community's board.
-    pub notice: Option<String>,
-    /// The day on which that notice was posted. Older versions did not store it.
-    #[serde(default, with = "day::optional")]
-    pub posted_on: Option<Date>,
-}
-
-/// Seats awaiting a re-vote or a drawing of lots.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct TiedSeats {
-    pub poll: String,
-    pub count: u16,
 }
 
 /// Someone who runs the staff console when the committee cannot, such as the head of the 换届小组.
@@ -198,6 +160,20 @@ pub struct HandOver {
     pub taker: String,
 }
 
+/// A staff role that is given back if the annulment is revoked.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SuspendedRole {
+    pub account: String,
+    pub role: Role,
+    /// The buildings of a canvasser.
+    #[serde(default)]
+    pub buildings: Vec<String>,
+    pub is_property_staff: bool,
+    pub granted_by: Option<String>,
+    /// In Unix milliseconds.
+    pub granted_at: i64,
+}
+
 /// Why a change is impossible.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TermError {
@@ -212,21 +188,26 @@ pub enum TermError {
     EventStands,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
+#[serde(remote = "Self")]
 pub struct Term {
     #[serde(with = "day")]
     pub starts_on: Date,
-    /// The last day.
-    #[serde(with = "day")]
-    pub ends_on: Date,
-    pub seats: u16,
-    /// Alternates are in rank order.
+    /// The last day, unless the election is annulled.
+    #[serde(rename = "ends_on", with = "day")]
+    planned_end: Date,
+    /// In the order recorded. Versions up to 0.7.0 did not store them.
+    #[serde(default)]
+    facts: Vec<Dated>,
+    #[serde(skip)]
+    seating: Seating,
+    /// The people who have a place in the seating, in its order.
     pub members: Vec<Member>,
-    /// The membership changes, in the order recorded.
-    pub events: Vec<Event>,
+    /// The other people whom the facts name, because they may have counted at a past meeting.
+    #[serde(default)]
+    unplaced: Vec<Member>,
     /// The election. `None` if the committee was elected elsewhere.
     pub poll: Option<String>,
-    pub tied_seats: Option<TiedSeats>,
     /// When the term was recorded. Roles cannot be handed over before this day.
     #[serde(with = "day::optional")]
     pub recorded_on: Option<Date>,
@@ -255,16 +236,6 @@ pub struct Term {
     pub proposals: Vec<Proposal>,
     #[serde(default)]
     recall_drafts: Vec<RecallDraft>,
-    /// Members whose appointment was undone, with the dates between which it was publicly in
-    /// effect.
-    #[serde(default)]
-    undone_seats: Vec<Member>,
-    /// The last day that the term had before its election was annulled.
-    #[serde(default, with = "day::optional")]
-    end_before_annulment: Option<Date>,
-    /// The ids of the members who left because their by-election was annulled.
-    #[serde(default)]
-    unseated: Vec<String>,
     /// The roles that were taken away because the election is annulled. `None` until that is done.
     #[serde(default)]
     pub suspended_roles: Option<Vec<SuspendedRole>>,
@@ -275,16 +246,10 @@ pub struct Term {
     /// The id of the notice that announced an election's annulment, by the id of its poll.
     #[serde(default)]
     pub annulment_notices: BTreeMap<String, String>,
-    /// The polls whose tied seats became vacancies without a re-vote, each with the id of the
-    /// notice that said so.
-    #[serde(default)]
-    pub released_ties: BTreeMap<String, String>,
     /// How many members the election's rules require to form a committee. `None` if the term was
     /// entered manually or by an earlier version.
     #[serde(default)]
     pub min_members: Option<usize>,
-    #[serde(default)]
-    added_seats: Vec<AddedSeats>,
 }
 
 /// The last day of a term lasting `years`, clamped to the end of a shorter month (民法典 202).
@@ -293,40 +258,67 @@ pub fn add_years(starts_on: Date, years: u8) -> Option<Date> {
 }
 
 impl Term {
-    pub const fn new(starts_on: Date, ends_on: Date, seats: u16, poll: Option<String>) -> Self {
-        Self {
-            starts_on,
-            ends_on,
-            seats,
-            members: Vec::new(),
-            events: Vec::new(),
-            poll,
-            tied_seats: None,
-            recorded_on: None,
-            handed_over_on: None,
-            hand_overs: Vec::new(),
-            caretaker: None,
-            notice: None,
-            caretakers: Vec::new(),
-            entered_by: None,
-            typist: None,
-            is_unconfirmed: false,
-            proposals: Vec::new(),
-            recall_drafts: Vec::new(),
-            undone_seats: Vec::new(),
-            end_before_annulment: None,
-            unseated: Vec::new(),
-            suspended_roles: None,
-            spared_roles: Vec::new(),
-            annulment_notices: BTreeMap::new(),
-            released_ties: BTreeMap::new(),
-            min_members: None,
-            added_seats: Vec::new(),
-        }
+    /// Begins a term. The first `seated` of the `members` take seats, and the rest are alternates.
+    pub fn new(
+        [starts_on, planned_end]: [Date; 2],
+        seats: u16,
+        poll: Option<String>,
+        members: Vec<Member>,
+        seated: usize,
+    ) -> Self {
+        let ids = || members.iter().map(|member| member.id.clone());
+        let facts = [
+            Fact::SeatsAdded { poll: None, count: seats },
+            Fact::Listed { poll: poll.clone(), members: ids().collect(), ranks_first: false },
+            Fact::Founded(ids().take(seated).collect()),
+        ];
+        let facts = facts.map(|fact| Dated::new(fact, None)).into();
+
+        let mut term = Self { starts_on, planned_end, facts, members, poll, ..Self::default() };
+        term.refresh();
+        term
+    }
+
+    pub const fn seating(&self) -> &Seating {
+        &self.seating
+    }
+
+    pub const fn seats(&self) -> u16 {
+        self.seating.seats
+    }
+
+    pub fn events(&self) -> &[Event] {
+        &self.seating.events
+    }
+
+    /// The last day.
+    pub fn ends_on(&self) -> Date {
+        let eve = self.seating.annulled_on.and_then(|day| day.yesterday().ok());
+        eve.map_or(self.planned_end, |eve| eve.min(self.planned_end))
+    }
+
+    /// Whether the election that began this term is annulled.
+    pub const fn is_annulled(&self) -> bool {
+        self.seating.annulled_on.is_some()
+    }
+
+    /// Whether the term is annulled, but its members still have their roles.
+    pub const fn awaits_suspension(&self) -> bool {
+        self.is_annulled() && self.suspended_roles.is_none()
+    }
+
+    /// Whether the result of this poll's election is on record.
+    pub fn includes_election(&self, poll: &str) -> bool {
+        self.poll.as_deref() == Some(poll) || self.has_fact(|fact| fact.election() == Some(poll))
+    }
+
+    /// Whether such a fact is on record, even if it has no effect.
+    pub fn has_fact(&self, is_wanted: impl Fn(&Fact) -> bool) -> bool {
+        self.facts.iter().any(|dated| dated.withdrawn_on.is_none() && is_wanted(&dated.fact))
     }
 
     pub fn has_ended(&self, today: Date) -> bool {
-        today > self.ends_on
+        today > self.ends_on()
     }
 
     pub fn find_member(&self, id: &str) -> Option<&Member> {
@@ -334,7 +326,7 @@ impl Term {
     }
 
     pub fn find_member_mut(&mut self, id: &str) -> Option<&mut Member> {
-        self.members.iter_mut().find(|member| member.id == id)
+        self.members.iter_mut().chain(&mut self.unplaced).find(|member| member.id == id)
     }
 
     /// The current members.
@@ -342,60 +334,12 @@ impl Term {
         self.members.iter().filter(|member| member.standing() == Standing::Sitting)
     }
 
-    /// The members on a given day. Dates before the term are treated as its first day.
-    fn sitting_on(&self, day: Date) -> Vec<&Member> {
-        let day = day.max(self.starts_on);
-        let sits = |member: &&Member| {
-            member.seated_on.is_some_and(|since| since <= day)
-                && member.left_on.is_none_or(|until| day < until)
-        };
-        self.members.iter().filter(sits).collect()
-    }
-
-    /// The members who count at a meeting on this day. Changes apply only once posted, so that
-    /// nobody can create a quorum retroactively.
+    /// The members who count at a meeting on this day. Changes and their withdrawals apply only
+    /// once posted, so that nobody can create or destroy a quorum retroactively.
     pub fn deciding_on(&self, day: Date) -> Vec<&Member> {
-        let has_happened = |member: &Member, on: Option<Date>, is_departure: bool| {
-            let mut events = self.events.iter().filter(|event| event.member == member.id);
-            let posted_on = events
-                .rfind(|event| event.kind.is_departure() == is_departure)
-                .and_then(|event| event.posted_on);
-            on.is_some_and(|on| on <= day.max(self.starts_on))
-                && posted_on.is_none_or(|posted_on| posted_on <= day)
-        };
-        let counts = |member: &&Member| {
-            has_happened(member, member.seated_on, false)
-                && !has_happened(member, member.left_on, true)
-        };
-
-        let mut members: Vec<&Member> = self.members.iter().filter(counts).collect();
-        for undone in &self.undone_seats {
-            let counted = undone
-                .seated_on
-                .zip(undone.left_on)
-                .is_some_and(|(since, until)| (since..until).contains(&day));
-            if counted && members.iter().all(|member| member.id != undone.id) {
-                members.push(undone);
-            }
-        }
-        members
-    }
-
-    /// Preserves a member's seat for past meetings. Call this before undoing the event that seated
-    /// them.
-    pub fn keep_undone_seat(&mut self, event: &Event, today: Date) {
-        let since = event.posted_on.unwrap_or(event.day).max(event.day);
-        if let Some(member) = self.find_member(&event.member).filter(|_| since < today) {
-            let id = member.id.clone();
-            let name = member.name.clone();
-            self.undone_seats.push(Member {
-                id,
-                name,
-                seated_on: Some(since),
-                left_on: Some(today),
-                ..Member::default()
-            });
-        }
+        let seating = replay(&self.facts, self.starts_on, day);
+        let people = self.members.iter().chain(&self.unplaced);
+        people.filter(|member| seating.is_sitting(&member.id)).collect()
     }
 
     /// The sitting member who is linked to this account.
@@ -422,8 +366,7 @@ impl Term {
 
     /// The number of empty seats, apart from those that wait for a tie to be resolved.
     pub fn count_vacancies(&self) -> usize {
-        let tied = self.tied_seats.as_ref().map_or(0, |tied| tied.count);
-        usize::from(self.seats.saturating_sub(tied)).saturating_sub(self.sitting().count())
+        self.seating.count_vacancies().into()
     }
 
     /// The alternate who can take a vacant seat.
@@ -431,90 +374,11 @@ impl Term {
         self.alternates().next().filter(|_| self.count_vacancies() > 0)
     }
 
-    /// Applies an event to the membership and records it.
-    pub fn apply(&mut self, event: Event) -> Result<(), TermError> {
-        let member = self.find_member(&event.member).ok_or(TermError::NotSitting)?;
-        match (event.kind, member.standing()) {
-            (EventKind::SteppedIn | EventKind::Elected, Standing::Alternate) => {
-                self.check_vacancy(&event)?;
-            }
-            (
-                EventKind::Resigned | EventKind::SoldFlat | EventKind::Incapacity,
-                Standing::Alternate,
-            ) => {}
-            (kind, Standing::Sitting) if kind.is_departure() => {}
-            _ => return Err(TermError::NotSitting),
-        }
-        if event.day < member.seated_on.unwrap_or(self.starts_on) || self.has_ended(event.day) {
-            return Err(TermError::Day);
-        }
-
-        let member = self.find_member_mut(&event.member).ok_or(TermError::NotSitting)?;
-        if event.kind.is_departure() {
-            member.left_on = Some(event.day);
-        } else {
-            member.seated_on = Some(event.day);
-        }
-        self.events.push(event);
-        Ok(())
-    }
-
-    fn check_vacancy(&self, event: &Event) -> Result<(), TermError> {
-        if self.count_vacancies() == 0 {
-            return Err(TermError::NoVacancy);
-        }
-        if event.kind == EventKind::SteppedIn
-            && self.next_alternate().is_none_or(|next| next.id != event.member)
-        {
-            return Err(TermError::NotNext);
-        }
-
-        // The seat must be empty from that day on, or more members than seats would have decided at
-        // a meeting.
-        let days = self
-            .events
-            .iter()
-            .map(|earlier| earlier.day)
-            .filter(|day| *day > event.day)
-            .chain([event.day]);
-        let most_sitting = days.map(|day| self.sitting_on(day).len()).max().unwrap_or(0);
-        if most_sitting < usize::from(self.seats) { Ok(()) } else { Err(TermError::Day) }
-    }
-
-    /// Undoes an event that was recorded by mistake, and returns it.
-    pub fn withdraw(&mut self, id: &str) -> Result<Event, TermError> {
-        let event = self
-            .events
-            .iter()
-            .find(|event| event.id == id)
-            .cloned()
-            .ok_or(TermError::EventStands)?;
-        let latest_for_member = self.events.iter().rfind(|other| other.member == event.member);
-        if event.poll.is_some() || latest_for_member.is_some_and(|newest| newest.id != id) {
-            return Err(TermError::EventStands);
-        }
-
-        let has_vacancy = self.count_vacancies() > 0;
-        let has_director = self.director().is_some();
-        let member = self.find_member_mut(&event.member).ok_or(TermError::NotSitting)?;
-        if event.kind.is_departure() {
-            if member.seated_on.is_some() && !has_vacancy {
-                return Err(TermError::NoVacancy);
-            }
-            member.left_on = None;
-            if has_director && member.office == Office::Director {
-                member.office = Office::Member;
-            }
-        } else {
-            member.seated_on = None;
-            member.office = Office::Member;
-        }
-
-        if event.kind == EventKind::Elected {
-            self.members.retain(|member| member.id != event.member);
-        }
-        self.events.retain(|other| other.id != id);
-        Ok(event)
+    /// Whether a tie has so far kept the committee from reaching its legal minimum size. Members
+    /// who leave later merely cause vacancies.
+    pub fn is_below_minimum(&self) -> bool {
+        let minimum = self.min_members.unwrap_or(DEFAULT_MIN_MEMBERS).min(self.seats().into());
+        self.poll.is_some() && usize::from(self.seating.count_most_members()) < minimum
     }
 
     /// Assigns the committee director and deputies. Everyone else becomes an ordinary member.
@@ -542,22 +406,13 @@ impl Term {
 
     /// Changes the term's dates, and moves the original members' start dates to match.
     pub fn set_dates(&mut self, starts_on: Date, ends_on: Date) -> Result<(), TermError> {
-        if self.events.iter().any(|event| !(starts_on..=ends_on).contains(&event.day)) {
+        if self.events().iter().any(|event| !(starts_on..=ends_on).contains(&event.day)) {
             return Err(TermError::Day);
         }
 
-        for member in &mut self.members {
-            let came_later = self
-                .events
-                .iter()
-                .any(|event| event.member == member.id && !event.kind.is_departure());
-            if member.seated_on.is_some() && !came_later {
-                member.seated_on = Some(starts_on);
-            }
-        }
-
         self.starts_on = starts_on;
-        self.ends_on = ends_on;
+        self.planned_end = ends_on;
+        self.refresh();
         Ok(())
     }
 }

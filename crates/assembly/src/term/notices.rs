@@ -29,8 +29,8 @@ fn list_members(term: &Term) -> String {
 
 pub fn describe_members(term: &Term) -> (String, String) {
     let from = spoken(term.starts_on);
-    let until = spoken(term.ends_on);
-    let seats = term.seats;
+    let until = spoken(term.ends_on());
+    let seats = term.seats();
     let sitting = term.sitting().count();
     let vacancy = if sitting < usize::from(seats) {
         format!("，现有 {sitting} 名")
@@ -67,7 +67,7 @@ pub fn describe_event(
     today: Date,
 ) -> (String, String) {
     let sitting = term.sitting().count();
-    let seats = term.seats;
+    let seats = term.seats();
     let shortage = if term.has_too_few(law) {
         "在任委员人数不足，需要重新选举业主委员会。"
     } else {
@@ -96,7 +96,7 @@ fn find_name<'t>(term: &'t Term, id: &str) -> &'t str {
 
 fn describe_settings(term: &Term, settings: &Settings) -> String {
     let period = |from, until| format!("{}至{}", spoken(from), spoken(until));
-    let old = period(term.starts_on, term.ends_on);
+    let old = period(term.starts_on, term.ends_on());
     let new = period(settings.starts_on, settings.ends_on);
     let dates = if old == new {
         format!("任期不变：{old}。")
@@ -130,7 +130,7 @@ pub fn describe_proposal(term: &Term, change: &Change) -> String {
         }
         Change::NewMember(member, event) => format!("{}。", describe_change(&member.name, event)),
         Change::Undo(id) => {
-            let event = term.events.iter().find(|event| event.id == *id);
+            let event = term.events().iter().find(|event| event.id == *id);
             let change = event.map(|event| describe_change(find_name(term, &event.member), event));
             change.map_or_else(
                 || "撤销一项已经不在的变动。".to_owned(),

@@ -133,7 +133,7 @@ impl Term {
 
         let is_by_author = |old: &Proposal| old.by == proposal.by;
         if self.proposals.iter().filter(|old| is_by_author(old)).count()
-            >= usize::from(self.seats).saturating_mul(2)
+            >= usize::from(self.seats()).saturating_mul(2)
             && let Some(oldest) = self.proposals.iter().position(is_by_author)
         {
             self.proposals.remove(oldest);

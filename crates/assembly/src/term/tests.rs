@@ -1,36 +1,26 @@
 use jiff::civil::date;
+use serde_json::{Value, json};
 use yepiao_election::roll::UnitAddress;
 
 use super::ownership::{Holder, OwnedUnit, Ownership, find_only_holding};
 use super::*;
 use crate::duties::{Duty, find_law};
+use crate::seats::Tie;
 
 const START: Date = date(2027, 5, 31);
 
 /// Seven members `m0` to `m6`, and the alternates `m7` and `m8`.
 fn term() -> Term {
-    let mut term = Term::new(START, add_years(START, 5).unwrap(), 7, None);
-    let member = |number: u8| Member {
-        id: format!("m{number}"),
-        seated_on: (number < 7).then_some(START),
-        ..Member::default()
-    };
-    term.members = (0..9).map(member).collect();
+    let member = |number: u8| Member::new(format!("m{number}"), format!("名{number}"), None);
+    let dates = [START, add_years(START, 5).unwrap()];
+    let mut term = Term::new(dates, 7, None, (0..9).map(member).collect(), 7);
     term.set_offices(Some("m0"), &[]).unwrap();
     term.handed_over_on = Some(START);
     term
 }
 
 fn apply(term: &mut Term, kind: EventKind, member: &str, day: Date) -> Result<(), TermError> {
-    term.apply(Event {
-        id: format!("{kind:?} {member}"),
-        kind,
-        member: member.into(),
-        day,
-        poll: None,
-        notice: None,
-        posted_on: None,
-    })
+    term.apply(Event::new(format!("{kind:?} {member}"), kind, member, day), day)
 }
 
 fn open_duties(term: &Term, today: Date) -> Vec<Duty> {
@@ -42,7 +32,7 @@ fn open_duties(term: &Term, today: Date) -> Vec<Duty> {
 fn term_dates_clamp_to_the_end_of_shorter_months() {
     let term = term();
     let law = find_law("jilin-changchun").unwrap();
-    assert_eq!(term.ends_on, date(2032, 5, 31));
+    assert_eq!(term.ends_on(), date(2032, 5, 31));
     assert!(
         !term.is_renewal_due(law, date(2032, 2, 28)) && term.is_renewal_due(law, date(2032, 2, 29))
     );
@@ -81,20 +71,21 @@ fn alternates_step_in_by_rank_and_only_into_an_empty_seat() {
     assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 9)), Err(TermError::Day));
 
     apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 12)).unwrap();
-    assert_eq!([9, 10, 12].map(|day| term.sitting_on(date(2028, 1, day)).len()), [7, 6, 7]);
+    assert_eq!([9, 10, 12].map(|day| term.seating.count_sitting_on(date(2028, 1, day))), [7, 6, 7]);
 
-    assert_eq!(term.withdraw("SoldFlat m1").err(), Some(TermError::NoVacancy));
-    term.withdraw("SteppedIn m7").unwrap();
+    let today = date(2028, 2, 1);
+    assert_eq!(term.without_event("SoldFlat m1", today).err(), Some(TermError::NoVacancy));
+    term = term.without_event("SteppedIn m7", today).unwrap();
     assert_eq!(term.next_alternate().unwrap().id, "m7");
-    term.withdraw("SoldFlat m1").unwrap();
-    assert_eq!((term.sitting().count(), term.events.len()), (7, 0));
+    term = term.without_event("SoldFlat m1", today).unwrap();
+    assert_eq!((term.sitting().count(), term.events().len()), (7, 0));
 }
 
 #[test]
 fn an_alternate_cannot_take_a_tied_seat() {
     let mut term = term();
-    term.members.remove(6);
-    term.tied_seats = Some(TiedSeats { poll: "p".into(), count: 1 });
+    apply(&mut term, EventKind::Resigned, "m6", START).unwrap();
+    term.record([Fact::Tied { poll: "p".into(), seats: 1 }], START);
     assert!(term.next_alternate().is_none());
 }
 
@@ -152,43 +143,60 @@ fn lookup_by_name_fails_when_it_could_match_two_people() {
 /// Returns a term in which `m7` won the seat of `m1` in the poll `by-election`.
 fn term_after_by_election() -> Term {
     let mut term = term();
-    apply(&mut term, EventKind::Recalled, "m1", START).unwrap();
-    term.events[0].poll = Some("recall".into());
-    apply(&mut term, EventKind::Elected, "m7", START).unwrap();
-    term.members[7].candidacy =
-        Some(Candidacy { poll: "by-election".into(), position: 0, photo: None });
+    let decide = |kind, member: &str, poll: &str| {
+        Fact::Changed(Event {
+            poll: Some(poll.into()),
+            ..Event::new(poll.into(), kind, member, START)
+        })
+    };
+    let poll = Some("by-election".into());
+    let facts = [
+        decide(EventKind::Recalled, "m1", "recall"),
+        Fact::Listed { poll, members: vec!["m7".into()], ranks_first: false },
+        decide(EventKind::Elected, "m7", "by-election"),
+    ];
+    term.record(facts, START);
     term
+}
+
+fn standing(term: &Term, id: &str) -> Standing {
+    term.find_member(id).unwrap().standing()
 }
 
 #[test]
 fn an_annulled_by_election_vacates_only_its_own_seats_until_it_is_reinstated() {
     let mut term = term_after_by_election();
-    assert_eq!(term.unseat_winners("by-election", START).len(), 1);
-    assert!(term.reseat_winners("another poll", 11).is_empty());
+    term.set_annulled("by-election", true, START);
+    term.set_annulled("another poll", false, START);
     assert_eq!(term.count_vacancies(), 1);
 
-    assert_eq!(term.reseat_winners("by-election", 11), ["m7"]);
-    assert_eq!(term.members[7].standing(), Standing::Sitting);
+    term.set_annulled("by-election", false, START);
+    assert_eq!(standing(&term, "m7"), Standing::Sitting);
 }
 
 #[test]
 fn annulments_never_seat_more_members_than_there_are_seats() {
+    let annulment = || [Fact::RecallAnnulled { poll: "recall".into(), member: "m1".into() }];
     let mut term = term_after_by_election();
-    assert_eq!(term.annul_event("Recalled m1"), Err(TermError::NoVacancy));
-    assert!(term.events[0].poll.is_some());
+    term.record(annulment(), START);
+    assert_eq!(standing(&term, "m1"), Standing::Left);
 
-    term.unseat_winners("by-election", START);
-    term.annul_event("Recalled m1").unwrap();
-    term.reseat_winners("by-election", 11);
-    assert_eq!(term.members[1].standing(), Standing::Sitting);
-    assert_eq!(term.members[7].standing(), Standing::Alternate);
+    term.set_annulled("by-election", true, START);
+    term.record(annulment(), START);
+    assert_eq!(standing(&term, "m1"), Standing::Sitting);
+
+    term.set_annulled("by-election", false, START);
+    assert_eq!(["m1", "m7"].map(|id| standing(&term, id)), [Standing::Left, Standing::Sitting]);
+}
+
+fn make_room(term: &mut Term, newcomers: u16, announced_on: Date) -> u16 {
+    term.record(term.seating.make_room("by-election", newcomers, 11, announced_on), START);
+    term.seats()
 }
 
 #[test]
 fn a_by_election_adds_seats_only_up_to_the_maximum() {
-    let mut term = term();
-    term.make_room("by-election", 6, 11, START);
-    assert_eq!(term.seats, 11);
+    assert_eq!(make_room(&mut term(), 6, START), 11);
 }
 
 #[test]
@@ -197,8 +205,7 @@ fn an_enlargement_keeps_the_seat_of_a_member_who_left_after_its_announcement() {
     let count_seats = |newcomers, announced_on| {
         let mut term = term();
         apply(&mut term, EventKind::Resigned, "m1", left_on).unwrap();
-        term.make_room("by-election", newcomers, 11, announced_on);
-        term.seats
+        make_room(&mut term, newcomers, announced_on)
     };
 
     assert_eq!(count_seats(2, START), 9);
@@ -208,8 +215,7 @@ fn an_enlargement_keeps_the_seat_of_a_member_who_left_after_its_announcement() {
 
     let mut term = term();
     apply(&mut term, EventKind::Resigned, "m7", left_on).unwrap();
-    term.make_room("by-election", 1, 11, START);
-    assert_eq!(term.seats, 8, "an alternate has no seat to keep");
+    assert_eq!(make_room(&mut term, 1, START), 8, "an alternate has no seat to keep");
 }
 
 #[test]
@@ -217,11 +223,146 @@ fn a_seat_that_was_filled_has_not_stayed_empty_although_another_is_vacant() {
     let mut term = term();
     let vacant_on = date(2028, 3, 1);
     apply(&mut term, EventKind::Resigned, "m1", vacant_on).unwrap();
-    assert!(term.has_kept_empty(1, vacant_on));
-    assert!(!term.has_kept_empty(2, vacant_on));
-    assert!(!term.has_kept_empty(1, START));
+    term.record([Fact::TieEnded { poll: "p".into(), notice: None }], vacant_on);
+    assert_eq!(count_untouched_seats(&term), 1);
 
     apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 4, 1)).unwrap();
     apply(&mut term, EventKind::Resigned, "m2", date(2028, 5, 1)).unwrap();
-    assert!(!term.has_kept_empty(1, vacant_on));
+    assert_eq!(count_untouched_seats(&term), 0);
+}
+
+fn count_untouched_seats(term: &Term) -> u16 {
+    let Some(Tie::Ended { untouched_seats, .. }) = term.seating.find_tie("p") else { panic!() };
+    *untouched_seats
+}
+
+#[test]
+fn a_director_who_returns_does_not_displace_the_new_one() {
+    let mut term = term();
+    apply(&mut term, EventKind::Resigned, "m0", START).unwrap();
+    let director = |term: &Term| {
+        let term = term.without_event("Resigned m0", START).unwrap();
+        let directors = term.sitting().filter(|member| member.office == Office::Director);
+        directors.map(|member| member.id.clone()).collect::<Vec<_>>()
+    };
+    assert_eq!(director(&term), ["m0"]);
+
+    term.set_offices(Some("m1"), &[]).unwrap();
+    assert_eq!(director(&term), ["m1"]);
+}
+
+#[test]
+fn a_departure_stands_once_the_member_has_been_entered_again() {
+    let mut term = term();
+    for id in ["m1", "m2"] {
+        apply(&mut term, EventKind::Resigned, id, START).unwrap();
+    }
+    term.enrol(Member::new("again".into(), "名1".into(), None));
+    apply(&mut term, EventKind::Elected, "again", START).unwrap();
+
+    assert_eq!(term.without_event("Resigned m1", START).err(), Some(TermError::EventStands));
+}
+
+/// The date in June 2027, or null for 0.
+fn june(day: i8) -> Value {
+    json!((day > 0).then(|| date(2027, 6, day).to_string()))
+}
+
+fn old_member(id: &str, poll: &str, seated_on: i8, left_on: i8) -> Value {
+    json!({
+        "id": id, "name": id, "office": "member", "seated_on": june(seated_on), "left_on": june(left_on),
+        "candidacy": { "poll": poll, "position": 0, "photo": null },
+        "holding": null, "account": null, "invitation": null, "is_invited_by_chair": false
+    })
+}
+
+fn old_event(kind: &str, member: &str, day: i8, poll: Option<&str>) -> Value {
+    json!({
+        "id": member, "kind": kind, "member": member, "day": june(day), "poll": poll,
+        "notice": "n", "posted_on": june(day)
+    })
+}
+
+/// Opens a term as 0.7.0 stored it: the poll `p` seated `a` and `b`, and `others` follow them.
+#[track_caller]
+fn open_old_term(others: &[Value], fields: &Value) -> Term {
+    let members = [&[old_member("a", "p", 1, 0), old_member("b", "p", 1, 0)], others].concat();
+    let mut json = json!({
+        "starts_on": june(1), "ends_on": "2032-06-01", "seats": 3, "members": members, "events": [],
+        "poll": "p", "tied_seats": null, "recorded_on": june(1), "handed_over_on": null,
+        "caretaker": null, "notice": null
+    });
+    json.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
+
+    let converted: Term = serde_json::from_value(json.clone()).unwrap();
+    let term: Term = serde_json::from_str(&serde_json::to_string(&converted).unwrap()).unwrap();
+    let show = |day: Option<Date>| json!(day.map(|day| day.to_string()));
+    let shown =
+        term.members.iter().map(|new| json!([new.id, show(new.seated_on()), show(new.left_on())]));
+    let stored = members.iter().map(|old| json!([old["id"], old["seated_on"], old["left_on"]]));
+    assert_eq!(shown.collect::<Vec<_>>(), stored.collect::<Vec<_>>());
+    assert_eq!(
+        [json!(term.seats()), show(Some(term.ends_on()))],
+        [json["seats"].take(), json["ends_on"].take()]
+    );
+    term
+}
+
+#[test]
+fn a_stored_tie_is_still_open_or_can_be_reopened() {
+    let term = open_old_term(&[], &json!({ "tied_seats": { "poll": "p", "count": 1 } }));
+    assert_eq!(term.seating.open_ties().collect::<Vec<_>>(), [("p", 1)]);
+
+    let term = open_old_term(&[], &json!({ "released_ties": { "p": "n" } }));
+    assert_eq!(count_untouched_seats(&term), 1);
+
+    let enlarged = json!({
+        "seats": 5, "released_ties": { "p": "n" }, "events": [old_event("elected", "x", 5, Some("q"))],
+        "added_seats": [{ "poll": "q", "count": 2, "is_annulled": false }]
+    });
+    assert_eq!(count_untouched_seats(&open_old_term(&[old_member("x", "q", 5, 0)], &enlarged)), 0);
+}
+
+#[test]
+fn a_stored_annulment_of_a_term_can_be_revoked() {
+    let fields = json!({ "ends_on": june(9), "end_before_annulment": "2032-06-01" });
+    let mut term = open_old_term(&[], &fields);
+    assert!(term.awaits_suspension());
+
+    term.set_annulled("p", false, date(2027, 6, 20));
+    assert_eq!((term.is_annulled(), term.ends_on()), (false, date(2032, 6, 1)));
+}
+
+#[test]
+fn a_stored_annulment_of_an_enlargement_can_be_revoked() {
+    let others =
+        [old_member("c", "p", 12, 0), old_member("x", "q", 5, 9), old_member("y", "q", 5, 9)];
+    let events = [
+        old_event("elected", "x", 5, Some("q")),
+        old_event("elected", "y", 5, Some("q")),
+        old_event("stepped_in", "c", 12, None),
+    ];
+    let fields = json!({
+        "events": events, "unseated": ["x", "y"],
+        "added_seats": [{ "poll": "q", "count": 1, "is_annulled": true }]
+    });
+    let mut term = open_old_term(&others, &fields);
+
+    term.set_annulled("q", false, date(2027, 6, 20));
+    assert_eq!((term.seats(), standing(&term, "c")), (4, Standing::Alternate));
+    assert_eq!(
+        [4, 5, 9, 12, 20].map(|day| term.deciding_on(date(2027, 6, day)).len()),
+        [2, 4, 2, 3, 4]
+    );
+}
+
+#[test]
+fn stored_events_can_be_undone_and_undone_seats_still_count_at_past_meetings() {
+    let fields = json!({
+        "events": [old_event("resigned", "c", 20, None)],
+        "undone_seats": [old_member("gone", "", 5, 9)]
+    });
+    let term = open_old_term(&[old_member("c", "p", 1, 20)], &fields);
+    assert_eq!([4, 5, 9, 20].map(|day| term.deciding_on(date(2027, 6, day)).len()), [3, 4, 3, 2]);
+    assert_eq!(term.without_event("c", date(2027, 6, 21)).unwrap().sitting().count(), 3);
 }

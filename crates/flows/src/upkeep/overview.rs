@@ -225,27 +225,24 @@ fn group_by<K: Clone + Eq + Hash, T>(rows: Vec<T>, key: impl Fn(&T) -> &K) -> Ha
     groups
 }
 
-/// Loads the active polls of these communities, including each poll's scope, first round, petition,
-/// decisions and meeting notice.
+/// Loads the active polls of these communities, including each poll's scope, origin, decisions
+/// and meeting notice.
 fn load_polls(ctx: &mut Context<'_>, communities: &[&CommunityId]) -> Result<Vec<Poll>> {
     let mut rows = overview::active_polls(ctx.conn, communities)?;
     rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
     let ids: Vec<&PollId> = rows.iter().map(|row| &row.id).collect();
     let mut agendas = group_by(overview::list_agendas(ctx.conn, &ids)?, |agenda| &agenda.poll_id);
-    let mut petitions: HashMap<_, _> =
-        overview::list_petition_answers(ctx.conn, &ids)?.into_iter().collect();
 
     let mut polls = Vec::new();
     for row in rows {
         let mut poll = Poll::from_row(row)?;
-        poll.origin.petition_id = petitions.remove(&poll.row.id).flatten();
         if let Some(agenda) = agendas.remove(&poll.row.id).into_iter().flatten().next() {
             poll.scope = column::from_json("poll_agendas.extent", &agenda.extent)?;
-            poll.follows = agenda.follows;
         }
         polls.push(poll);
     }
 
+    polls::load_origins(ctx, &mut polls)?;
     polls::load_decisions(ctx, &mut polls)?;
     notices::load_meeting_notices(ctx, &mut polls)?;
     Ok(polls)
@@ -403,7 +400,7 @@ fn load_batch(
                 .min()
                 .cloned(),
             deadlines: list_deadlines(&facts, &tasks, &proposals, ctx.now)?,
-            term_ends_on: data.term.as_ref().map(|stored_term| stored_term.term.ends_on),
+            term_ends_on: data.term.as_ref().map(|stored_term| stored_term.term.ends_on()),
             committee_problem: data
                 .term
                 .as_ref()

@@ -4,6 +4,7 @@
 
 use yepiao_election::language::Text;
 use yepiao_store::ids::PollId;
+use yepiao_store::voting::poll_origin::Purpose;
 
 use crate::accounts::committee;
 use crate::voting::polls::{self, Poll};
@@ -57,14 +58,14 @@ pub fn find_lost(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<LostBasis>
 }
 
 fn find_overturned_first_round(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Poll>> {
-    let Some(id) = poll.revote_of.as_ref().or(poll.follows.as_ref()) else { return Ok(None) };
+    let Some(id) = poll.first_round() else { return Ok(None) };
     let first_round = counting::certified_result(ctx, id)?;
     if first_round.result.supersedes.is_none() {
         return Ok(None);
     }
 
     let outcomes = first_round.result.items.iter().map(|item| &item.readings.by_rule);
-    let is_needed = if poll.revote_of.is_some() {
+    let is_needed = if poll.revote_of().is_some() {
         !ties::is_outdated_revote(ctx, poll)?
     } else {
         outcomes.filter(|outcome| !outcome.run_off.is_empty()).count() >= poll.items.len()
@@ -75,7 +76,7 @@ fn find_overturned_first_round(ctx: &mut Context<'_>, poll: &Poll) -> Result<Opt
 /// Finds the annulled election of the committee whose seats a by-election filled.
 fn find_annulled_election(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Poll>> {
     // A re-vote belongs to its first round, whose term may not have begun yet.
-    if poll.revote_of.is_some() || !poll.items.iter().any(repeat::is_by_election) {
+    if poll.revote_of().is_some() || !poll.items.iter().any(repeat::is_by_election) {
         return Ok(None);
     }
 
@@ -89,7 +90,7 @@ fn find_annulled_election(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<P
 }
 
 fn find_reinstated_original(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Poll>> {
-    let Some(id) = &poll.origin.repeat_of else { return Ok(None) };
+    let Some(id) = poll.origin.follows(Purpose::Repeat) else { return Ok(None) };
     let corrections = counting::list_corrections(ctx, id)?;
     let created_at = u64::try_from(poll.row.created_at)?;
     if corrections.iter().all(|correction| correction.time < created_at) {

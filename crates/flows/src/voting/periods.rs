@@ -59,7 +59,7 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ActualPeriod>> {
 /// Returns `None` until the candidates are published, and for a re-vote, which takes no nominations.
 pub fn find_nomination(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<NominationPeriod>> {
     let publications = poll.course.roll().zip(poll.course.candidates());
-    let Some((roll, candidates)) = publications.filter(|_| poll.revote_of.is_none()) else {
+    let Some((roll, candidates)) = publications.filter(|_| poll.revote_of().is_none()) else {
         return Ok(None);
     };
 

@@ -11,10 +11,11 @@ use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::erasure;
-use yepiao_store::voting::{poll, poll_origin};
+use yepiao_store::voting::poll;
+use yepiao_store::voting::poll_origin::Purpose;
 
 use crate::base::column;
-use crate::voting::polls::{self, LockedPoll, NewItem, Poll, PollContent};
+use crate::voting::polls::{self, NewItem, Poll, PollContent};
 use crate::voting::{next_vote, nominations, rulings, team, ties};
 use crate::{CommunityAccess, Context, Error, Result};
 
@@ -50,17 +51,10 @@ fn list_open_items(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<usize>> {
     let has_run_off = poll.run_off.is_some() || ties::awaits_run_off(ctx, poll)?;
     let is_open = |(position, item): &(usize, &AgendaItem)| {
         let has_second_round =
-            poll.is_second_round() || (has_run_off && matches!(item, AgendaItem::Choice(_)));
+            poll.first_round().is_some() || (has_run_off && matches!(item, AgendaItem::Choice(_)));
         poll.is_annulled(*position) || (items.contains(item) && !has_second_round)
     };
     Ok(poll.items.iter().enumerate().filter(is_open).map(|(position, _)| position).collect())
-}
-
-impl Poll {
-    /// Whether this is a re-vote after a tie, or a run-off.
-    pub(crate) const fn is_second_round(&self) -> bool {
-        self.revote_of.is_some() || self.follows.is_some()
-    }
 }
 
 /// Whether a vote on `later` would settle the question that `earlier` asked.
@@ -142,7 +136,7 @@ fn find_sequel(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<Se
         if repeats_by_link(&later, poll, item) {
             return Ok(Sequel::Repeated(later.row.id));
         }
-        if sequel != Sequel::Open || later.is_second_round() {
+        if sequel != Sequel::Open || later.first_round().is_some() {
             continue;
         }
 
@@ -168,28 +162,18 @@ pub(super) fn repeats_by_link(later: &Poll, original: &Poll, item: &AgendaItem) 
             && own.subject() == item.subject()
             && !original.items.iter().any(|other| settles(own, other))
     };
-    later.origin.repeat_of.as_ref() == Some(&original.row.id)
+    later.origin.follows(Purpose::Repeat) == Some(&original.row.id)
         && later.items.iter().any(|own| settles(own, item) || is_reworded(own))
 }
 
 /// Whether the poll only repeats items that a correction of the original has since decided.
 pub(super) fn is_needless(ctx: &mut Context<'_>, repeat: &Poll) -> Result<bool> {
-    let Some(id) = &repeat.origin.repeat_of else { return Ok(false) };
+    let Some(id) = repeat.origin.follows(Purpose::Repeat) else { return Ok(false) };
     let original = polls::load_as_system(ctx, id)?;
 
     let is_repeated = |item: &AgendaItem| repeats_by_link(repeat, &original, item);
     let repeated_count = original.items.iter().filter(|item| is_repeated(item)).count();
     Ok(repeated_count >= repeat.items.len().max(1) && !original.list_undecided().any(is_repeated))
-}
-
-/// Records that a poll repeats items of `original`.
-pub(super) fn link(
-    ctx: &mut Context<'_>,
-    repeat: &mut LockedPoll,
-    original: &PollId,
-) -> Result<()> {
-    repeat.origin.repeat_of = Some(original.clone());
-    Ok(poll_origin::set(ctx.conn, &repeat.row.id, &repeat.origin)?)
 }
 
 /// Returns the 1-based numbers of the items in `poll` that `last` left undecided.
@@ -279,7 +263,7 @@ pub(super) fn begin(
         petition: None,
     };
     let mut poll = next_vote::begin(ctx, access, last, content)?;
-    link(ctx, &mut poll, &last.row.id)?;
+    polls::link(ctx, &mut poll, &last.row.id, Purpose::Repeat)?;
     if poll.election().is_some() {
         nominations::copy_active_nominations(ctx, last, &poll)?;
     }

@@ -10,6 +10,7 @@ use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::poll;
+use yepiao_store::voting::poll_origin::Purpose;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
@@ -24,11 +25,11 @@ pub fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, last: &LockedPol
         let refusal = Refusal::Course(CourseRefusal::WrongPhase(last.phase()));
         return repeat::begin(ctx, access, last)?.ok_or_else(|| refusal.into());
     }
-    if let Some(tied) = &last.revote_of {
+    if let Some(tied) = last.revote_of() {
         let tied_poll = polls::lock(ctx, access, tied)?;
         return ties::create_revote(ctx, access, &tied_poll);
     }
-    if let Some(first_round) = &last.follows {
+    if let Some(first_round) = last.run_off_of() {
         let first_round = polls::lock(ctx, access, first_round)?;
         return ties::create_run_off(ctx, access, &first_round);
     }
@@ -50,12 +51,12 @@ pub fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, last: &LockedPol
 
     poll::add(ctx.conn, &row)?;
     polls::record_origin(ctx, last, &row.id, last.origin.convener)?;
-    polls::copy_agenda(ctx, last, &row.id, None)?;
+    polls::copy_agenda(ctx, last, &row.id)?;
     polls::copy_contact(ctx, &last.row.id, &row.id)?;
     let mut poll = polls::lock_as_system(ctx, &row.id)?;
     polls::link_petition(ctx, &mut poll, last.origin.petition_id.clone())?;
-    if let Some(original) = &last.origin.repeat_of {
-        repeat::link(ctx, &mut poll, original)?;
+    if let Some(original) = last.origin.follows(Purpose::Repeat) {
+        polls::link(ctx, &mut poll, original, Purpose::Repeat)?;
     }
     let copied_count = nominations::copy_active_nominations(ctx, last, &poll)?;
     team::copy(ctx, access, last, &poll)?;

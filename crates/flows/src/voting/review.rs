@@ -226,7 +226,7 @@ pub(crate) fn find_officer_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result
 
 /// Warns if a by-election would enlarge the committee to a size that the rules do not allow.
 fn find_size_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    let can_change_seats = poll.phase() < Phase::Announced && poll.revote_of.is_none();
+    let can_change_seats = poll.phase() < Phase::Announced && poll.revote_of().is_none();
     let by_election = poll.election().filter(|election| election.scope == Scope::Vacancies);
     let Some(election) = by_election.filter(|_| can_change_seats) else { return Ok(None) };
     let Some(stored_term) = committee::find_current(ctx, &poll.row.community_id)? else {
@@ -234,10 +234,10 @@ fn find_size_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concer
     };
 
     let recalls = u16::try_from(committee::list_recalls(&poll.items, &poll.meaning).len())?;
-    let size = stored_term.term.size_with(election.seats).saturating_sub(recalls);
+    let size = stored_term.term.seating().size_with(election.seats.saturating_sub(recalls));
     let max = poll.find_max_seats()?;
     let finding = match size {
-        _ if size <= stored_term.term.seats => return Ok(None),
+        _ if size <= stored_term.term.seats() => return Ok(None),
         _ if size > max => Finding::TooManyMembers { size, max },
         _ if size.is_multiple_of(2) => Finding::EvenMembers(size),
         _ => return Ok(None),

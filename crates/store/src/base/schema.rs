@@ -128,7 +128,6 @@ diesel::table! {
         poll_id -> Text,
         extent -> Text,
         annexes -> Text,
-        follows -> Nullable<Text>,
     }
 }
 
@@ -368,13 +367,6 @@ diesel::table! {
 }
 
 diesel::table! {
-    revotes (poll_id) {
-        poll_id -> Text,
-        tied_poll_id -> Text,
-    }
-}
-
-diesel::table! {
     poll_contacts (poll_id) {
         poll_id -> Text,
         name -> Text,
@@ -459,7 +451,8 @@ diesel::table! {
         previous_poll_id -> Nullable<Text>,
         relayed_by -> Nullable<Text>,
         petition_id -> Nullable<Text>,
-        repeat_of -> Nullable<Text>,
+        follows -> Nullable<Text>,
+        purpose -> Nullable<Text>,
     }
 }
 

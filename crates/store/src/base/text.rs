@@ -125,6 +125,7 @@ mod tests {
             ("poll_keys.purpose", words::<crate::voting::poll_key::Purpose>(&[])),
             ("poll_offices.role", poll_roles.clone()),
             ("poll_origins.convener", words::<Convener>(&[])),
+            ("poll_origins.purpose", words::<crate::voting::poll_origin::Purpose>(&[])),
             ("poll_staff.role", poll_roles.clone()),
             ("poll_timers.action", words::<crate::voting::timer::TimerAction>(&[])),
             ("postings.seen", words::<Seen>(&[])),

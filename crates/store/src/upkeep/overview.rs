@@ -9,14 +9,13 @@ use crate::accounts::membership::Role;
 use crate::base::prelude::*;
 use crate::base::schema::{
     duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions,
-    poll_agendas, poll_origins, poll_voters, polls, rolls, terms, trustee_boards, turnouts,
-    voter_lists,
+    poll_agendas, poll_voters, polls, rolls, terms, trustee_boards, turnouts, voter_lists,
 };
 use crate::governance::duty_tick::DutyHolder;
 use crate::governance::issue::IssueState;
 use crate::governance::petition::PetitionRow;
 use crate::governance::term::TermRow;
-use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
+use crate::ids::{AccountId, CommunityId, PollId};
 use crate::owners::roll::Version;
 use crate::voting::log::TurnoutRow;
 use crate::voting::poll::Poll;
@@ -160,17 +159,6 @@ pub fn list_agendas(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Poll
         .filter(poll_agendas::poll_id.eq_any(polls))
         .select(PollAgenda::as_select())
         .load(conn)?)
-}
-
-/// Returns the poll and petition ids for those polls that were started by a petition.
-pub fn list_petition_answers(
-    conn: &mut Connection,
-    polls: &[&PollId],
-) -> Result<Vec<(PollId, Option<NamedListId>)>> {
-    let rows = poll_origins::table
-        .filter(poll_origins::poll_id.eq_any(polls))
-        .filter(poll_origins::petition_id.is_not_null());
-    Ok(rows.select((poll_origins::poll_id, poll_origins::petition_id)).load(conn)?)
 }
 
 pub fn load_preparations(conn: &mut Connection, polls: &[&PollId]) -> Result<Preparations> {

@@ -18,7 +18,7 @@ use crate::base::schema::{
     participation, petition_readings, petitions, photo_rules, poll_agendas, poll_contacts,
     poll_keys, poll_offices, poll_origins, poll_staff, poll_steps, poll_timers, poll_voters, polls,
     polls_without_checks, postings, published_rolls, raisers, releases, restored_logs, results,
-    revotes, roll_contacts, roll_imports, roll_mappings, roll_namesakes, roll_overlaps, roll_units,
+    roll_contacts, roll_imports, roll_mappings, roll_namesakes, roll_overlaps, roll_units,
     roll_words, rolls, rulings, slip_deliveries, slip_deliveries_taken_back, slip_origins,
     slip_printers, slips, sms_counts, sms_reports, stair_reminders, stored_bytes, take_downs,
     team_members, term_polls, terms, tie_lots, time_stamps, trustee_boards, trustee_messages,
@@ -159,7 +159,7 @@ pub fn delete_community(conn: &mut Connection, id: &CommunityId) -> Result<bool>
         poll_id = &ids,
         [candidate_strikes, candidate_orders, candidate_draws, objections, poll_offices]
     );
-    delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, revotes, term_polls]);
+    delete!(conn, poll_id = &ids, [poll_steps, announced_packages, tie_lots, term_polls]);
     delete!(conn, poll_id = &ids, [poll_origins, poll_agendas, rulings]);
     delete!(conn, poll_id = &ids, [polls_without_checks]);
 

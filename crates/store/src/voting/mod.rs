@@ -31,7 +31,6 @@ pub mod published;
 pub mod release;
 pub mod reminder;
 pub mod restoration;
-pub mod revote;
 pub mod ruling;
 pub mod slip;
 pub mod slip_delivery;

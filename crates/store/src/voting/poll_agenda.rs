@@ -1,4 +1,4 @@
-//! A poll's scope and attachments, and the link from a run-off to its first round.
+//! A poll's scope and attachments.
 
 use crate::base::prelude::*;
 use crate::base::schema::poll_agendas;
@@ -14,8 +14,6 @@ pub struct PollAgenda {
     pub extent: String,
     /// JSON array of the attachments of the whole poll.
     pub annexes: String,
-    /// For a run-off: the id of the first round.
-    pub follows: Option<PollId>,
 }
 
 pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<PollAgenda>> {
@@ -33,12 +31,4 @@ pub fn set(conn: &mut Connection, agenda: &PollAgenda) -> Result<()> {
     diesel::delete(poll_agendas::table.find(&agenda.poll_id)).execute(conn)?;
     diesel::insert_into(poll_agendas::table).values(agenda).execute(conn)?;
     Ok(())
-}
-
-/// Returns the ids of the run-offs that were created for a poll, including cancelled ones.
-pub fn list_run_offs(conn: &mut Connection, first_round: &PollId) -> Result<Vec<PollId>> {
-    Ok(poll_agendas::table
-        .filter(poll_agendas::follows.eq(first_round))
-        .select(poll_agendas::poll_id)
-        .load(conn)?)
 }

@@ -6,7 +6,19 @@ use yepiao_assembly::relay::Enterer;
 use crate::base::prelude::*;
 use crate::base::schema::poll_origins;
 use crate::ids::{NamedListId, PollId};
-use crate::{Connection, Result};
+use crate::{Connection, Result, column_enum, load_where_in};
+
+column_enum! {
+    /// Why a poll follows an earlier one.
+    pub enum Purpose {
+        /// 再次表决: it resolves a tie between candidates.
+        Revote,
+        /// 第二轮: it chooses among the leading options.
+        RunOff,
+        /// 重新表决: it puts undecided items to a new vote.
+        Repeat,
+    }
+}
 
 #[derive(Debug, Clone, Default, Queryable, Selectable)]
 #[diesel(table_name = poll_origins)]
@@ -18,8 +30,38 @@ pub struct Origin {
     pub relayed_by: Option<Enterer>,
     /// The petition that the poll answers.
     pub petition_id: Option<NamedListId>,
-    /// The poll whose undecided items this one puts to a new vote.
-    pub repeat_of: Option<PollId>,
+    follows: Option<PollId>,
+    purpose: Option<Purpose>,
+}
+
+impl Origin {
+    /// The poll whose result this one follows, if it does so for this purpose.
+    pub fn follows(&self, purpose: Purpose) -> Option<&PollId> {
+        self.follows.as_ref().filter(|_| self.purpose == Some(purpose))
+    }
+
+    pub fn follow(&mut self, earlier: &PollId, purpose: Purpose) {
+        self.follows = Some(earlier.clone());
+        self.purpose = Some(purpose);
+    }
+}
+
+/// The origins of those of the polls that have a row.
+pub fn list(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<(PollId, Origin)>> {
+    let rows = poll_origins::table.select((poll_origins::poll_id, Origin::as_select()));
+    Ok(load_where_in!(conn, rows, poll_origins::poll_id, polls))
+}
+
+/// The polls that follow `earlier` for this purpose, including cancelled ones.
+pub fn list_sequels(
+    conn: &mut Connection,
+    earlier: &PollId,
+    purpose: Purpose,
+) -> Result<Vec<PollId>> {
+    let rows = poll_origins::table
+        .filter(poll_origins::follows.eq(earlier))
+        .filter(poll_origins::purpose.eq(purpose));
+    Ok(rows.order(poll_origins::poll_id).select(poll_origins::poll_id).load(conn)?)
 }
 
 /// The origin of a poll. A poll without a row has the default.
@@ -41,7 +83,8 @@ pub fn set(conn: &mut Connection, poll: &PollId, origin: &Origin) -> Result<()> 
         poll_origins::previous_poll_id.eq(&origin.previous_poll_id),
         poll_origins::relayed_by.eq(origin.relayed_by),
         poll_origins::petition_id.eq(&origin.petition_id),
-        poll_origins::repeat_of.eq(&origin.repeat_of),
+        poll_origins::follows.eq(&origin.follows),
+        poll_origins::purpose.eq(origin.purpose),
     );
     diesel::insert_into(poll_origins::table).values(row).execute(conn)?;
     Ok(())

@@ -373,10 +373,10 @@ fn tied_seats_become_vacancies_if_no_tied_candidate_remains(server: &Server) {
     assert!(tied.has_own_task(chair, "settle_tie"));
     assert!(server.get(&board).text.contains("恢复再次表决"));
 
-    // With the tied seat reserved again, the by-election would add a sixth member.
+    // With the tied seat reserved again, the by-election is for that seat and adds none.
     let restarted = chair.request("POST", &format!("{by_election}/begin-again")).send().created();
     let road = chair.get(&format!("{community}/polls/{restarted}/road"));
-    assert!(road.text.contains("committee_size"), "{}", road.text);
+    assert!(!road.text.contains("committee_size"), "{}", road.text);
 }
 
 /// Holds another election in the community of `earlier`, and makes it final.
@@ -433,6 +433,15 @@ fn a_by_election_leaves_a_tied_seat_reserved(server: &Server) {
     assert_eq!(count_seats_and_members(&tied), (5, 4));
     assert_eq!(current(&tied.poll.chair, &tied.poll.community)["outlook"]["vacancies"], 0);
     assert!(tied.has_own_task(&tied.poll.chair, "settle_tie"));
+}
+
+fn a_handmade_by_election_for_a_tied_seat_adds_no_seat(server: &Server) {
+    let (mut tied, version) = elect_four(server);
+
+    tied.poll.chair = elect_next(&tied, &version, "vacancies", &["冯十"]).poll.chair;
+    assert_eq!(count_seats_and_members(&tied), (5, 5));
+    assert!(!tied.has_own_task(&tied.poll.chair, "settle_tie"));
+    request_revote(&tied).problem(409, "tied_seats_taken");
 }
 
 fn an_enlargement_adds_its_seats_to_a_tied_one(server: &Server) {
@@ -584,6 +593,7 @@ stories!(
     tied_seats_become_vacancies_if_no_tied_candidate_remains,
     a_tie_has_no_claim_to_a_later_vacancy_once_its_seat_was_filled,
     a_by_election_leaves_a_tied_seat_reserved,
+    a_handmade_by_election_for_a_tied_seat_adds_no_seat,
     an_enlargement_adds_its_seats_to_a_tied_one,
     a_revote_counts_if_it_became_final_days_before_the_tied_election,
     a_tie_has_no_claim_to_a_seat_on_the_next_committee,

@@ -277,7 +277,7 @@ pub(super) fn respond_with_meeting(
         Some(minutes) => minutes.clone(),
         None => {
             let members = meetings::list_members(&term, meeting.day);
-            let seats = usize::from(term.seats);
+            let seats = usize::from(term.seats());
             Minutes {
                 seats,
                 needed: Needed::new(law, members.len(), seats),

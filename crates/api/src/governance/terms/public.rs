@@ -132,7 +132,7 @@ fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
             let mut members: Vec<PublicMember> = term.sitting().map(PublicMember::from).collect();
             members.sort_by_key(|member| member.office);
 
-            let changes = term.events.iter().rev().filter_map(|event| {
+            let changes = term.events().iter().rev().filter_map(|event| {
                 let name = term.find_member(&event.member)?.name.clone();
                 let notice = event.notice.clone()?;
                 Some(PublicChange {
@@ -145,11 +145,11 @@ fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 
             PublicTerm {
                 starts_on: term.starts_on.to_string(),
-                ends_on: term.ends_on.to_string(),
+                ends_on: term.ends_on().to_string(),
                 has_ended: term.has_ended(today),
                 annulled: term.is_annulled(),
                 unconfirmed: term.is_unconfirmed,
-                seats: term.seats,
+                seats: term.seats(),
                 has_too_few: term.lacks_members(law),
                 below_minimum: term.is_below_minimum(),
                 poll: term.poll.clone(),

@@ -229,7 +229,7 @@ impl TermMember {
             name: member.name.clone(),
             office: member.office,
             standing: member.standing(),
-            seated_on: member.seated_on.map(|day| day.to_string()),
+            seated_on: member.seated_on().map(|day| day.to_string()),
             unit: member.holding.as_ref().map(|holding| holding.unit.clone().into()),
             in_doubt: member.is_in_doubt(),
             photo: build_photo_url(member),
@@ -277,9 +277,10 @@ impl TermOutlook {
             below_minimum: stored_term.term.is_below_minimum(),
             tied_poll: stored_term
                 .term
-                .tied_seats
-                .as_ref()
-                .map(|tied_seats| tied_seats.poll.clone()),
+                .seating()
+                .open_ties()
+                .next()
+                .map(|(poll, _)| poll.to_owned()),
             next_alternate: stored_term.term.next_alternate().map(|member| member.id.clone()),
             awaited_draw: ties::find_awaited_draw(ctx, &stored_term.term)?.map(Into::into),
             polls: committee::list_running_polls(ctx, stored_term)?
@@ -327,16 +328,16 @@ impl Term {
             version: stored_term.version,
             number: stored_term.number,
             starts_on: term.starts_on.to_string(),
-            ends_on: term.ends_on.to_string(),
+            ends_on: term.ends_on().to_string(),
             has_ended: !is_current || term.has_ended(today),
             annulled: term.is_annulled(),
             unconfirmed: term.is_unconfirmed,
-            seats: term.seats,
+            seats: term.seats(),
             poll: term.poll.clone(),
             election_warning: caveat.map(|caveat| caveat.explain().into()),
             notice: term.notice.clone(),
             members,
-            events: term.events.iter().cloned().map(to_event).collect(),
+            events: term.events().iter().cloned().map(to_event).collect(),
             outlook: if is_current {
                 Some(TermOutlook::load(ctx, access, stored_term)?)
             } else {

@@ -180,7 +180,7 @@ fn spare_roles(
     let community_row = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     for (id, role, since) in grants {
         let first_day = communities::local_date(&community_row, since)?;
-        if annulment == Annulment::Now || first_day <= stored_term.term.ends_on {
+        if annulment == Annulment::Now || first_day <= stored_term.term.ends_on() {
             stored_term.term.spared_roles.push((id, role.office()));
         }
     }
@@ -235,16 +235,14 @@ fn dismiss_stand_ins(
     Ok(())
 }
 
-/// Undoes a term's annulment. The committee gets its roles back, unless its term has run out in the
-/// meantime. The caller saves the term.
+/// Gives the roles back after an annulment that had ended the term on `last_day`, unless the term
+/// has run out in the meantime. The caller saves the term.
 pub(crate) fn reinstate(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     actor: Option<&AccountId>,
+    last_day: Date,
 ) -> Result<()> {
-    let last_day = stored_term.term.ends_on;
-    stored_term.term.reinstate();
-
     let suspended_roles = stored_term.term.suspended_roles.take().unwrap_or_default();
     let spared_roles = std::mem::take(&mut stored_term.term.spared_roles);
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;

@@ -129,7 +129,7 @@ pub fn record_minutes(
         .map(|(index, resolution)| check_resolution(index, resolution, &members, law))
         .collect::<Result<_>>()?;
 
-    let seats = usize::from(term.seats);
+    let seats = usize::from(term.seats());
     let needed = Needed::new(law, members.len(), seats);
     meeting.minutes = Some(Minutes { seats, members, needed, guests, discussion, resolutions });
     meeting.row.state = MeetingState::Held;
@@ -265,7 +265,7 @@ pub fn count_absences(
         past_minutes.extend(decode_meeting(ctx, row)?.minutes);
     }
 
-    let day = law_and_date.today.min(stored_term.term.ends_on).max(stored_term.term.starts_on);
+    let day = law_and_date.today.min(stored_term.term.ends_on()).max(stored_term.term.starts_on);
     let with_absence = |member: Attendee| {
         let absence = Absence::count(&member.id, &past_minutes);
         (member, absence)

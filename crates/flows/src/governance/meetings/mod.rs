@@ -170,7 +170,7 @@ impl Meeting {
     /// Returns a member's departure date if it was on or before the meeting. Such a member still
     /// counts if the departure was only announced afterwards.
     pub fn find_departure(&self, term: &Term, member: &Attendee) -> Option<Date> {
-        term.find_member(&member.id)?.left_on.filter(|day| *day <= self.day)
+        term.find_member(&member.id)?.left_on().filter(|day| *day <= self.day)
     }
 }
 

@@ -59,17 +59,17 @@ fn validate_plan(
         ));
     };
     let first_day = find_first_day(ctx, access, term)?;
-    if day < first_day || day > term.ends_on {
+    if day < first_day || day > term.ends_on() {
         let messages = [
             format!(
                 "会议要在本届当选以后、任期届满以前召开：{}至{}",
                 spoken(first_day),
-                spoken(term.ends_on)
+                spoken(term.ends_on())
             ),
             format!(
                 "The meeting must be held between the election ({}) and the end of the term ({})",
                 english_date(first_day),
-                english_date(term.ends_on)
+                english_date(term.ends_on())
             ),
         ];
         return Err(Error::field("/day", "outside_term", messages));

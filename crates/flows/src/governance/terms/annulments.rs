@@ -4,21 +4,23 @@
 //! Revoking it leaves the committee as if the order had never been recorded.
 
 use jiff::civil::Date;
-use yepiao_assembly::term::EventKind;
+use yepiao_assembly::seats::Fact;
+use yepiao_assembly::term::{Member, Term};
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::term;
 use yepiao_store::ids::{AccountId, BoardEntryId};
-use yepiao_store::voting::{poll as poll_rows, revote};
+use yepiao_store::voting::poll as poll_rows;
+use yepiao_store::voting::poll_origin::{self, Purpose};
 
 use crate::accounts::committee::{
-    StoredTerm, list_recalls, list_terms, load_law_and_day, load_law_and_today, lock_current,
-    roles, suspension,
+    list_recalls, list_terms, load_law_and_day, load_law_and_today, lock_current,
 };
 use crate::accounts::two_people::TwoPeople;
 use crate::governance::terms::elections::{
-    apply_poll, apply_recalls, find_final_time, find_tied_seats,
+    apply_poll, apply_recalls, apply_tie_draw, find_final_time,
 };
+use crate::governance::terms::events::{follow_seats, record_facts};
 use crate::governance::terms::{Announcement, post_announcement};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Result};
@@ -43,7 +45,12 @@ pub(crate) fn follow_annulment(
     let actor = Some(people.second().account());
 
     for &item in items {
-        let Some(change) = follow_item(ctx, poll, item, actor, today)? else { continue };
+        let change = if is_election(poll, item) {
+            follow_election(ctx, poll, poll.is_annulled(item), actor, today)?
+        } else {
+            follow_recall(ctx, poll, item, today)?
+        };
+        let Some(change) = change else { continue };
 
         let text =
             format!("《{}》：{change}\n登记人：{}。", poll.row.title, people.names().join("、"));
@@ -84,115 +91,79 @@ fn is_election(poll: &Poll, item: usize) -> bool {
     matches!(poll.items.get(item), Some(AgendaItem::Committee(_)))
 }
 
-/// Returns the sentence to post, if any.
-fn follow_item(
+/// Records or withdraws an election's annulment. Returns the sentence to post, if any.
+fn follow_election(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    item: usize,
+    is_annulled: bool,
     actor: Option<&AccountId>,
     today: Date,
 ) -> Result<Option<String>> {
-    let is_election = is_election(poll, item);
-    if is_election && !poll.is_annulled(item) {
-        return reinstate_election(ctx, poll, actor);
-    }
-
-    let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(None) };
-    let change = if is_election {
-        annul_election(ctx, &mut stored_term, poll, actor, today)?
-    } else if poll.is_annulled(item) {
-        annul_recall(&mut stored_term, poll, item)
-    } else if stored_term.term.has_ended(today) {
-        None
-    } else {
-        // A recall posts its own notice.
-        apply_recalls(ctx, &mut stored_term, poll, today)?;
-        None
-    };
-
-    stored_term.save(ctx)?;
-    Ok(change)
-}
-
-/// Ends the term or the seats that an election filled. Returns the sentence to post, if any.
-fn annul_election(
-    ctx: &mut Context<'_>,
-    stored_term: &mut StoredTerm,
-    poll: &Poll,
-    actor: Option<&AccountId>,
-    today: Date,
-) -> Result<Option<String>> {
-    if stored_term.term.poll.as_deref() == Some(&poll.row.id) {
-        stored_term.term.annul(today);
-        suspension::suspend_roles(ctx, stored_term, actor, suspension::Annulment::Now)?;
-        return Ok(Some(TERM_ANNULLED.to_owned()));
-    }
-
-    // A re-vote only completes the election, so its winners leave too.
-    let mut names = Vec::new();
-    for round in revote::list(ctx.conn, &poll.row.id)?.iter().chain([&poll.row.id]) {
-        for member in stored_term.term.unseat_winners(round, today) {
-            roles::end_access(ctx, stored_term, actor, &member.id)?;
-            names.push(member.name);
-        }
-    }
-    Ok((!names.is_empty())
-        .then(|| format!("选举结果已被依法撤销，{}即日起不再是委员或候补委员。", names.join("、"))))
-}
-
-/// Undoes [`annul_election`]. Returns the sentence to post, if any.
-fn reinstate_election(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    actor: Option<&AccountId>,
-) -> Result<Option<String>> {
-    let id = &poll.row.id;
-    let current_term = lock_current(ctx, &poll.row.community_id)?;
-    if let Some(mut stored_term) = current_term.filter(|stored| stored.term.includes_election(id)) {
-        if stored_term.term.poll.as_deref() == Some(id) {
-            suspension::reinstate(ctx, &mut stored_term, actor)?;
-        } else {
-            reseat_winners(ctx, &mut stored_term, poll, actor)?;
-        }
+    let mut is_recorded = false;
+    if let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? {
+        let before = stored_term.term.clone();
+        let is_void = is_annulled
+            || poll.revote_of().is_some_and(|first| {
+                before.has_fact(
+                    |fact| matches!(fact, Fact::Annulled { poll, .. } if poll == first.as_str()),
+                )
+            });
+        is_recorded = mark_rounds(ctx, &mut stored_term.term, poll, is_void, today)?;
+        follow_seats(ctx, &mut stored_term, actor, &before)?;
         stored_term.save(ctx)?;
-    } else if poll.has_elected_members() && is_unapplied(ctx, poll)? {
-        // The election was already annulled when its result became final.
-        apply_poll(ctx, poll)?;
-    } else {
-        return Ok(None);
+
+        if is_annulled {
+            return Ok(describe_annulment(&before, &stored_term.term));
+        }
     }
 
+    if !is_recorded {
+        // The election may already have been annulled when its result became final.
+        if !poll.has_elected_members() || !is_unapplied(ctx, poll)? {
+            return Ok(None);
+        }
+        apply_poll(ctx, poll)?;
+    }
     apply_later_polls(ctx, poll)?;
     Ok(Some(ELECTION_REINSTATED.to_owned()))
 }
 
-/// Brings back the winners of a by-election and of its re-vote, or else its tie.
-fn reseat_winners(
+/// Marks an election as annulled or not, together with its re-votes, which only complete it. Returns
+/// whether the term includes any of them.
+fn mark_rounds(
     ctx: &mut Context<'_>,
-    stored_term: &mut StoredTerm,
+    term: &mut Term,
     poll: &Poll,
-    actor: Option<&AccountId>,
-) -> Result<()> {
-    let max_seats = poll.find_max_seats()?;
-    let mut members = stored_term.term.reseat_winners(&poll.row.id, max_seats);
+    is_void: bool,
+    today: Date,
+) -> Result<bool> {
+    let id = &poll.row.id;
+    term.set_annulled(id, is_void, today);
+    let mut is_recorded = term.includes_election(id);
 
-    let mut tied_seats = find_tied_seats(ctx, poll)?;
-    for id in revote::list(ctx.conn, &poll.row.id)? {
-        if term::is_applied(ctx.conn, &id)? {
-            tied_seats = None;
-            if polls::load_as_system(ctx, &id)?.has_elected_members() {
-                members.extend(stored_term.term.reseat_winners(&id, max_seats));
-            }
-        }
+    // A committee that has ended as a whole keeps its list of members.
+    let voids_revotes = is_void && term.poll.as_deref() != Some(id);
+    for revote in poll_origin::list_sequels(ctx.conn, id, Purpose::Revote)? {
+        let revote = polls::load_as_system(ctx, &revote)?;
+        let is_void = voids_revotes || revote.has_elected_nobody();
+        is_recorded |= mark_rounds(ctx, term, &revote, is_void, today)?;
     }
-    if stored_term.term.tied_seats.is_none() && stored_term.term.count_vacancies() > 0 {
-        stored_term.term.tied_seats = tied_seats;
+    Ok(is_recorded)
+}
+
+fn describe_annulment(before: &Term, after: &Term) -> Option<String> {
+    if after.is_annulled() && !before.is_annulled() {
+        return Some(TERM_ANNULLED.to_owned());
     }
 
-    for member in members {
-        roles::restore_access(ctx, stored_term, actor, &member)?;
-    }
-    Ok(())
+    let has_left = |member: &&Member| {
+        member.left_on().is_some()
+            && before.find_member(&member.id).is_some_and(|old| old.left_on().is_none())
+    };
+    let names: Vec<&str> =
+        after.members.iter().filter(has_left).map(|member| member.name.as_str()).collect();
+    (!names.is_empty())
+        .then(|| format!("选举结果已被依法撤销，{}即日起不再是委员或候补委员。", names.join("、")))
 }
 
 /// Whether a final poll has seated nobody so far, and no newer term has begun since.
@@ -206,8 +177,8 @@ fn is_unapplied(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
         && !terms.iter().any(|stored| stored.term.includes_election(&poll.row.id)))
 }
 
-/// Applies the re-votes, by-elections and recalls that had no effect because they became final
-/// while `election` was annulled.
+/// Applies the re-votes, by-elections, recalls and draws that were not recorded because `election`
+/// was annulled at the time.
 fn apply_later_polls(ctx: &mut Context<'_>, election: &Poll) -> Result<()> {
     let after = TimeCursor { at: election.row.created_at, id: &election.row.id };
     for row in poll_rows::page(ctx.conn, &election.row.community_id, true, after, i64::MAX)? {
@@ -219,28 +190,56 @@ fn apply_later_polls(ctx: &mut Context<'_>, election: &Poll) -> Result<()> {
         let begins_term = poll.election().is_some_and(|item| item.scope == Scope::Whole);
         if !begins_term && is_unapplied(ctx, &poll)? {
             apply_poll(ctx, &poll)?;
+        } else if lock_current(ctx, &row.community_id)?
+            .is_some_and(|stored| stored.term.seating().has_open_tie(&row.id))
+        {
+            apply_tie_draw(ctx, &row.id)?;
         }
     }
     Ok(())
 }
 
-/// Gives a recalled member their seat back, if it is still vacant. Returns the sentence to post.
-fn annul_recall(stored_term: &mut StoredTerm, poll: &Poll, item: usize) -> Option<String> {
-    let term = &mut stored_term.term;
+/// Records or withdraws a recall's annulment. Returns the sentence to post, if any.
+fn follow_recall(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    item: usize,
+    today: Date,
+) -> Result<Option<String>> {
+    let id = &poll.row.id;
     let recalls = list_recalls(&poll.items, &poll.meaning);
-    let recall = recalls.iter().find(|recall| recall.position == item)?;
-    let (event, name) = term.events.iter().find_map(|event| {
-        let member = term.find_member(&event.member)?;
-        let is_this_recall = event.kind == EventKind::Recalled
-            && event.poll.as_deref() == Some(&poll.row.id)
-            && recall.is_about(term, member);
-        is_this_recall.then(|| (event.id.clone(), member.name.clone()))
-    })?;
+    let Some(recall) = recalls.iter().find(|recall| recall.position == item) else {
+        return Ok(None);
+    };
+    let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(None) };
 
-    Some(match term.annul_event(&event) {
-        Ok(()) => format!("罢免决定已被依法撤销，{name}恢复委员职务。"),
-        Err(_) => {
-            format!("罢免{name}的决定已被依法撤销。席位已经补上，如何恢复职务请街道指导处理。")
+    let before = stored_term.term.clone();
+    let mut named = before.members.iter().filter(|member| recall.is_about(&before, member));
+    let to_fact =
+        |member: &Member| Fact::RecallAnnulled { poll: id.to_string(), member: member.id.clone() };
+
+    if !poll.is_annulled(item) {
+        if !before.has_ended(today) {
+            let annulments: Vec<Fact> = named.map(to_fact).collect();
+            stored_term.term.withdraw_facts(|fact| annulments.contains(fact), today);
+            follow_seats(ctx, &mut stored_term, None, &before)?;
+            // The recall may already have been annulled when its result became final.
+            apply_recalls(ctx, &mut stored_term, poll, today)?;
+            stored_term.save(ctx)?;
         }
-    })
+        // A recall posts its own notice.
+        return Ok(None);
+    }
+
+    let is_recalled =
+        |member: &&Member| before.events().iter().any(|event| event.is_recall(id, &member.id));
+    let Some(member) = named.find(is_recalled) else { return Ok(None) };
+    record_facts(ctx, &mut stored_term, vec![to_fact(member)])?;
+
+    let name = &member.name;
+    Ok(Some(if stored_term.term.seating().is_sitting(&member.id) {
+        format!("罢免决定已被依法撤销，{name}恢复委员职务。")
+    } else {
+        format!("罢免{name}的决定已被依法撤销。席位已经补上，如何恢复职务请街道指导处理。")
+    }))
 }

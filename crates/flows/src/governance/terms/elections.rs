@@ -1,13 +1,12 @@
-//! Applies final poll results to the terms: an election starts a term or fills seats, and a
-//! successful recall removes a member.
+//! Records final poll results as facts of the terms: an election starts a term or fills seats, and
+//! a successful recall removes a member.
 //!
 //! Each poll is applied once. This includes polls that became final before the service stored
 //! terms.
 
 use jiff::civil::Date;
-use yepiao_assembly::term::{
-    Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years,
-};
+use yepiao_assembly::seats::Fact;
+use yepiao_assembly::term::{Candidacy, Event, EventKind, Member, Term, add_years};
 use yepiao_election::package::Scope;
 use yepiao_election::rules::Formation;
 use yepiao_store::Timestamp;
@@ -21,10 +20,11 @@ use crate::accounts::committee::{
     StoredTerm, insert_term, list_recalls, load_law_and_day, load_law_and_today, lock_current,
 };
 use crate::governance::duties;
-use crate::governance::terms::events::{apply_event, new_event};
+use crate::governance::terms::events::record_facts;
 use crate::governance::terms::release_abandoned_seats;
 use crate::voting::polls::signed_result::{ItemOutcome, Tie, Verdict};
 use crate::voting::polls::{self, Poll};
+use crate::voting::ties::TieResult;
 use crate::voting::{counting, nominations, ties};
 use crate::{Context, Error, OptionExt, Result};
 
@@ -35,6 +35,10 @@ struct Ranking {
     elected: Vec<usize>,
     alternates: Vec<usize>,
     ties: Vec<Tie>,
+    /// Those of `elected` who won their seats by lot.
+    drawn: Vec<usize>,
+    /// The candidates' names, as on the ballot.
+    names: Vec<String>,
 }
 
 /// Applies the community's final polls that have not been applied, oldest first.
@@ -47,7 +51,7 @@ pub fn apply_final_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Resu
     for (_, id) in term::list_unapplied_polls(ctx.conn, Some(community))? {
         let poll = polls::load_as_system(ctx, &id)?;
         // A re-vote can become final before the tied election does. Apply the election first.
-        if let Some(tied_poll) = &poll.revote_of
+        if let Some(tied_poll) = poll.revote_of()
             && !term::is_applied(ctx.conn, tied_poll)?
         {
             continue;
@@ -67,31 +71,22 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()>
     }
 
     let poll = polls::load_as_system(ctx, poll)?;
+    let id = &poll.row.id;
     let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
-    let was_candidate_in_poll = |member: &Member| {
-        member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id.as_str())
-    };
-    let awaits_tie_draw = stored_term
-        .term
-        .tied_seats
-        .as_ref()
-        .is_some_and(|tie_record| tie_record.poll == poll.row.id.as_str());
-
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
-    if (awaits_tie_draw || stored_term.term.members.iter().any(was_candidate_in_poll))
-        && !stored_term.term.has_ended(today)
-        && let Some((ranking, names)) = load_ranking(ctx, &poll)?
+    let term = &mut stored_term.term;
+    if !term.includes_election(id) || term.has_ended(today) || ties::is_outdated_revote(ctx, &poll)?
     {
-        let tied_seats = stored_term.term.tied_seats.take();
-        seat_winners(ctx, &mut stored_term, &poll, &ranking, &names, Some(today))?;
-
-        // A draw among alternates must not reopen a tie for a seat that a re-vote has settled.
-        if !awaits_tie_draw {
-            stored_term.term.tied_seats = tied_seats;
-        }
-        stored_term.save(ctx)?;
+        return Ok(());
     }
-    Ok(())
+    let Some(ranking) = load_ranking(ctx, &poll)? else { return Ok(()) };
+
+    let mut facts = Vec::new();
+    if !ranking.drawn.is_empty() {
+        facts.push(Fact::TieEnded { poll: id.to_string(), notice: None });
+    }
+    facts.extend(list_placements(ctx, term, &poll, &ranking, &ranking.drawn, today)?);
+    record_facts(ctx, &mut stored_term, facts)
 }
 
 /// When an applied poll took effect. A re-vote that became final first had to wait for the tied
@@ -99,7 +94,7 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()>
 pub(super) fn find_final_time(ctx: &mut Context<'_>, poll: &Poll) -> Result<Timestamp> {
     let final_at = poll_step::ended_at(ctx.conn, &poll.row.id)?;
     let final_at = final_at.or_inconsistent(poll, "is final but has no final step")?;
-    let Some(tied_poll) = &poll.revote_of else { return Ok(final_at) };
+    let Some(tied_poll) = poll.revote_of() else { return Ok(final_at) };
 
     let tied_poll = polls::load_as_system(ctx, tied_poll)?;
     Ok(final_at.max(find_final_time(ctx, &tied_poll)?))
@@ -119,8 +114,7 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         apply_recalls(ctx, stored_term, poll, day)?;
     }
 
-    let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?)
-    else {
+    let (Some(election), Some(ranking)) = (poll.election(), load_ranking(ctx, poll)?) else {
         return Ok(());
     };
     if ties::is_outdated_revote(ctx, poll)? {
@@ -131,6 +125,10 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         ranking.verdict,
         Verdict::TooFewTookPart | Verdict::TooFewElected | Verdict::Annulled
     );
+    let tie = Some(ranking.count_tied_seats())
+        .filter(|seats| *seats > 0)
+        .map(|seats| Fact::Tied { poll: id.to_string(), seats });
+
     if election.scope == Scope::Whole && has_winners {
         let legal_range = &law.term_years.value;
         let adopted = duties::find_term_years(ctx, community, final_at)?;
@@ -138,10 +136,13 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         let ends_on = add_years(day, years)
             .or_inconsistent(poll, "elects a term that ends beyond the calendar")?;
 
-        let mut term = Term::new(day, ends_on, election.seats, Some(id.to_string()));
+        let members = find_people(ctx, &[], poll, &ranking, &ranking.elected)?;
+        let (seats, seated) = (election.seats, ranking.elected.len());
+        let mut term = Term::new([day, ends_on], seats, Some(id.to_string()), members, seated);
+        term.record(tie, day);
         // A local rule may need more winners to form a committee, but not to keep it in office.
         term.min_members = Some(election.committee(poll.rules.rules(), Formation::Minimum).least);
-        let mut stored_term = insert_term(ctx, community, current_term, term)?;
+        let stored_term = insert_term(ctx, community, current_term, term)?;
         audit::record(
             ctx,
             community,
@@ -150,20 +151,24 @@ pub(super) fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
             &stored_term.id,
             &[("poll", id.as_str().into())],
         )?;
-
-        seat_winners(ctx, &mut stored_term, poll, &ranking, &names, None)?;
-        stored_term.save(ctx)?;
     } else if let Some(stored_term) =
         current_term.as_mut().filter(is_running).filter(|_| election.scope == Scope::Vacancies)
     {
-        // If a re-vote fails, the tied seats become ordinary vacancies.
-        stored_term.term.tied_seats.take_if(|tied| poll.revote_of.as_deref() == Some(&tied.poll));
-        if has_winners {
+        let term = &mut stored_term.term;
+        let mut facts = Vec::new();
+        if let Some(tied_poll) = poll.revote_of() {
+            // Even if a re-vote fails, the tied seats become ordinary vacancies.
+            facts.push(Fact::TieEnded { poll: tied_poll.to_string(), notice: None });
+        } else if has_winners {
             let announced_on = polls::local_day(poll, poll.meeting().notice_at.min(final_at))?;
-            stored_term.term.make_room(id, election.seats, poll.find_max_seats()?, announced_on);
-            seat_winners(ctx, stored_term, poll, &ranking, &names, Some(day))?;
+            let max_seats = poll.find_max_seats()?;
+            facts = term.seating().make_room(id, election.seats, max_seats, announced_on);
         }
-        stored_term.save(ctx)?;
+        if has_winners {
+            facts.extend(list_placements(ctx, term, poll, &ranking, &ranking.elected, day)?);
+            facts.extend(tie);
+        }
+        record_facts(ctx, stored_term, facts)?;
     }
     Ok(())
 }
@@ -174,28 +179,40 @@ pub(super) fn apply_recalls(
     poll: &Poll,
     day: Date,
 ) -> Result<()> {
+    let id = &poll.row.id;
     for recall in list_recalls(&poll.items, &poll.meaning) {
-        let result = counting::certified_result(ctx, &poll.row.id)?.result;
+        let result = counting::certified_result(ctx, id)?.result;
         let item = result
             .items
             .get(recall.position)
             .or_inconsistent(poll, "has a certificate that lacks a recall item")?;
-        let member = recall.find_sitting(&stored_term.term).map(|member| member.id.clone());
-        if let Some(member) = member.filter(|_| item.readings.by_rule.verdict == Verdict::Carried) {
-            let event = Event {
-                poll: Some(poll.row.id.to_string()),
-                ..new_event(ctx, EventKind::Recalled, &member, day)
-            };
-            apply_event(ctx, stored_term, None, &event)?;
-            stored_term.save(ctx)?;
+        let term = &stored_term.term;
+        let Some(member) = recall.find_sitting(term) else { continue };
+
+        let is_recorded = term
+            .has_fact(|fact| matches!(fact, Fact::Changed(old) if old.is_recall(id, &member.id)));
+        if item.readings.by_rule.verdict == Verdict::Carried && !is_recorded {
+            let day = member.seated_on().map_or(day, |since| since.max(day));
+            let fact = new_decision(ctx, poll, EventKind::Recalled, &member.id, day);
+            record_facts(ctx, stored_term, vec![fact])?;
         }
     }
     Ok(())
 }
 
-/// Returns the election's result, with any ties resolved by lot, and the candidates' names as on
-/// the ballot.
-fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, Vec<String>)>> {
+fn new_decision(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    kind: EventKind,
+    member: &str,
+    day: Date,
+) -> Fact {
+    let poll = Some(poll.row.id.to_string());
+    Fact::Changed(Event { poll, ..Event::new(ctx.new_uuid(), kind, member, day) })
+}
+
+/// Returns the election's result, with any ties resolved by lot.
+fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ranking>> {
     if poll.election().is_none() {
         return Ok(None);
     }
@@ -205,41 +222,36 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
         .into_election()
         .or_inconsistent(poll, "has a certificate that lacks its election")?;
     let ItemOutcome { verdict, elected, alternates, ties, .. } = election.readings.by_rule;
-    let mut ranking = Ranking { verdict, elected, alternates, ties };
-    let names: Vec<String> = election.options.into_iter().map(|option| option.name).collect();
+    let names = election.options.into_iter().map(|option| option.name).collect();
+    let mut ranking = Ranking { verdict, elected, alternates, ties, drawn: Vec::new(), names };
 
     let drawn = match ties::get_tie_draw(ctx, &poll.row.id) {
         Ok(draw) => draw.outcome,
         Err(Error::NotFound) => None,
         Err(error) => return Err(error),
     };
-    if let Some((_, results)) = drawn {
-        let find = |drawn: &[String]| {
-            drawn
-                .iter()
-                .filter_map(|name| names.iter().position(|known_name| known_name == name))
-                .collect()
-        };
-        for result in results {
-            ranking.resolve_tie(&result.tie, find(&result.seats), find(&result.alternates));
-        }
+    for result in drawn.iter().flat_map(|(_, results)| results) {
+        ranking.resolve_tie(result);
     }
-
-    Ok(Some((ranking, names)))
+    Ok(Some(ranking))
 }
 
-/// Returns the seats that the election has left tied, unless a draw has filled them.
-pub(super) fn find_tied_seats(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<TiedSeats>> {
-    Ok(load_ranking(ctx, poll)?.and_then(|(ranking, _)| ranking.to_tied_seats(poll)))
+/// Counts the seats that the election has left tied, unless a draw has filled them.
+pub(super) fn count_tied_seats(ctx: &mut Context<'_>, poll: &Poll) -> Result<u16> {
+    Ok(load_ranking(ctx, poll)?.map_or(0, |ranking| ranking.count_tied_seats()))
 }
 
 impl Ranking {
-    fn to_tied_seats(&self, poll: &Poll) -> Option<TiedSeats> {
-        let count = self.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);
-        (count > 0).then(|| TiedSeats { poll: poll.row.id.to_string(), count })
+    fn count_tied_seats(&self) -> u16 {
+        self.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add)
     }
 
-    fn resolve_tie(&mut self, tie: &Tie, seated_candidates: Vec<usize>, alternates: Vec<usize>) {
+    fn resolve_tie(&mut self, TieResult { tie, seats, alternates, .. }: &TieResult) {
+        let find = |name| self.names.iter().position(|known_name| known_name == name);
+        let winners = seats.iter().filter_map(find);
+        self.elected.extend(winners.clone());
+        self.drawn.extend(winners);
+
         // Candidates who tied for a seat rank before all other alternates. Those who tied for the
         // last alternate places rank after them.
         let listed_at =
@@ -248,78 +260,65 @@ impl Ranking {
 
         self.alternates.retain(|candidate| !tie.candidates.contains(candidate));
         let lower_ranked = self.alternates.split_off(rank.min(self.alternates.len()));
-        self.alternates.extend(alternates.into_iter().chain(lower_ranked));
-        self.elected.extend(seated_candidates);
+        self.alternates.extend(alternates.iter().filter_map(find).chain(lower_ranked));
         self.ties.retain(|open| open.candidates != tie.candidates);
     }
 }
 
-/// Adds the winners who are not in the term yet. `day` is `None` for a new term's first members:
-/// they need no event or notice, because the election result is already published.
-fn seat_winners(
+/// Enrols the `winners` and the alternates, and lists the facts that give them their places. A
+/// winner for whom the committee has no room stays an alternate.
+fn list_placements(
     ctx: &mut Context<'_>,
-    stored_term: &mut StoredTerm,
+    term: &mut Term,
     poll: &Poll,
     ranking: &Ranking,
-    names: &[String],
-    day: Option<Date>,
-) -> Result<()> {
-    // The seats of an earlier poll's tie stay reserved after an ordinary by-election.
-    if let Some(tied_seats) = ranking.to_tied_seats(poll) {
-        stored_term.term.tied_seats = Some(tied_seats);
-    }
-
-    let mut ranked_members = Vec::new();
-    for position in ranking.elected.iter().chain(&ranking.alternates) {
-        let name =
-            names.get(*position).or_inconsistent(poll, "has a winner who is not a candidate")?;
-        ranked_members.push(take_or_build_member(ctx, stored_term, poll, *position, name)?);
-    }
-    let winners: Vec<String> =
-        ranked_members.iter().take(ranking.elected.len()).map(|member| member.id.clone()).collect();
+    winners: &[usize],
+    day: Date,
+) -> Result<Vec<Fact>> {
+    let people = find_people(ctx, &term.members, poll, ranking, winners)?;
 
     // A by-election's alternates rank after the existing ones. A re-vote's alternates rank before
-    // them, because they tied for a seat.
-    let is_by_election =
-        poll.revote_of.is_none() && stored_term.term.poll.as_deref() != Some(&poll.row.id);
-    let may_follow_revote = poll.revote_of.is_none() && stored_term.term.tied_seats.is_some();
-    let ranks_last = is_by_election || may_follow_revote;
-    let members = &mut stored_term.term.members;
-    let first_alternate = members.iter().position(|member| member.seated_on.is_none());
-    let lower_ranked =
-        members.split_off(first_alternate.filter(|_| !ranks_last).unwrap_or(members.len()));
-    members.extend(ranked_members.into_iter().chain(lower_ranked));
+    // all others, because they tied for a seat.
+    let id = Some(poll.row.id.to_string());
+    let ranks_first = poll.revote_of().is_some() || (term.poll == id && ranking.ties.is_empty());
+    let members = people.iter().map(|person| person.id.clone()).collect();
+    let mut facts = vec![Fact::Listed { poll: id, members, ranks_first }];
 
-    for id in winners {
-        // A winner for whom the committee has no room stays an alternate.
-        let has_vacancy = stored_term.term.count_vacancies() > 0;
-        let starts_on = stored_term.term.starts_on;
-        let unseated_winner = stored_term
-            .term
-            .find_member_mut(&id)
-            .filter(|member| has_vacancy && member.standing() == Standing::Alternate);
-        match (unseated_winner, day) {
-            (None, _) => {}
-            (Some(member), None) => member.seated_on = Some(starts_on),
-            (Some(_), Some(day)) => {
-                let day =
-                    stored_term.term.events.iter().map(|event| event.day).fold(day, Date::max);
-                let event = Event {
-                    poll: Some(poll.row.id.to_string()),
-                    ..new_event(ctx, EventKind::Elected, &id, day)
-                };
-                apply_event(ctx, stored_term, None, &event)?;
-            }
-        }
+    let day = term.events().iter().map(|event| event.day).fold(day, Date::max);
+    for winner in people.iter().take(winners.len()) {
+        facts.push(new_decision(ctx, poll, EventKind::Elected, &winner.id, day));
     }
-    Ok(())
+    for person in people {
+        term.enrol(person);
+    }
+    Ok(facts)
 }
 
-/// If the candidate is already in the term, removes and returns that member. Otherwise builds a new
-/// member.
+/// Returns the `winners` and then the alternates.
+fn find_people(
+    ctx: &mut Context<'_>,
+    known: &[Member],
+    poll: &Poll,
+    ranking: &Ranking,
+    winners: &[usize],
+) -> Result<Vec<Member>> {
+    let mut known = known.to_vec();
+    known.sort_by_key(|member| member.left_on().is_some());
+
+    let mut people = Vec::new();
+    for &position in winners.iter().chain(&ranking.alternates) {
+        let name = ranking.names.get(position);
+        let name = name.or_inconsistent(poll, "has a winner who is not a candidate")?;
+        people.push(take_or_build_member(ctx, &mut known, poll, position, name)?);
+    }
+    Ok(people)
+}
+
+/// Takes the candidate out of the `known` people, or else builds a new member. A former member
+/// keeps their id, so that no correction can give one person two seats.
 fn take_or_build_member(
     ctx: &mut Context<'_>,
-    stored_term: &mut StoredTerm,
+    known: &mut Vec<Member>,
     poll: &Poll,
     position: usize,
     name: &str,
@@ -338,7 +337,6 @@ fn take_or_build_member(
 
     let is_same_person = |member: &Member| match (&member.holding, &holding) {
         _ if member.candidacy == candidacy => true,
-        _ if member.left_on.is_some() => false,
         (Some(old_holding), Some(new_holding)) if old_holding.holder.identity.is_some() => {
             old_holding.holder.identity == new_holding.holder.identity
         }
@@ -346,22 +344,22 @@ fn take_or_build_member(
             old_holding.holder.name == new_holding.holder.name
                 && old_holding.unit == new_holding.unit
         }
-        _ => member.name == name,
+        _ => member.left_on().is_none() && member.name == name,
     };
-    if let Some(index) = stored_term.term.members.iter().position(is_same_person) {
-        return Ok(Member { candidacy, ..stored_term.term.members.remove(index) });
-    }
 
     // A recall shows only the name on the ballot, so add the building to distinguish two members
     // with the same name.
-    let has_namesake = stored_term
-        .term
-        .members
-        .iter()
-        .any(|member| member.left_on.is_none() && member.name == name);
-    let name = match &on_roll {
-        Some(current) if has_namesake => format!("{name}（{}）", current.building),
-        _ => name.to_owned(),
+    let has_namesake = known.iter().any(|member| member.left_on().is_none() && member.name == name);
+    let mut member = match (known.iter().position(is_same_person), &on_roll) {
+        (Some(index), _) => known.remove(index),
+        (None, Some(current)) if has_namesake => {
+            Member::new(ctx.new_uuid(), format!("{name}（{}）", current.building), None)
+        }
+        (None, _) => Member::new(ctx.new_uuid(), name.to_owned(), None),
     };
-    Ok(Member { id: ctx.new_uuid(), name, candidacy, holding, ..Member::default() })
+    if member.holding.is_none() || (member.left_on().is_some() && member.candidacy != candidacy) {
+        member.holding = holding;
+    }
+    member.candidacy = candidacy;
+    Ok(member)
 }

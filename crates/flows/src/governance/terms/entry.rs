@@ -84,7 +84,7 @@ fn build_member(
             other => other.into(),
         })?;
 
-    if others.iter().any(|other| other.left_on.is_none() && other.name == name) {
+    if others.iter().any(|other| other.left_on().is_none() && other.name == name) {
         let messages = [
             format!("“{name}”写了两次。同名的两位，请在姓名后面加上楼栋，如“{name}（3栋）”"),
             format!(
@@ -118,7 +118,7 @@ fn build_member(
         }
     };
 
-    Ok(Member { id: ctx.new_uuid(), name, holding, ..Member::default() })
+    Ok(Member::new(ctx.new_uuid(), name, holding))
 }
 
 /// Posts the committee's members, their offices and the term's dates on the board.
@@ -168,24 +168,19 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
 fn build_term(ctx: &mut Context<'_>, community: &CommunityId, new_term: &NewTerm) -> Result<Term> {
     check_member_counts(new_term)?;
 
-    let mut term = Term::new(new_term.starts_on, new_term.ends_on, new_term.seats, None);
-    for (index, entry) in new_term.members.iter().enumerate() {
-        let member =
-            build_member(ctx, community, &format!("/members/{index}"), entry, &term.members)?;
-        term.members.push(Member {
-            office: entry.office,
-            seated_on: Some(new_term.starts_on),
-            ..member
-        });
+    let mut members = Vec::new();
+    for (field, entries) in [("members", &new_term.members), ("alternates", &new_term.alternates)] {
+        for (index, entry) in entries.iter().enumerate() {
+            let pointer = format!("/{field}/{index}");
+            let mut member = build_member(ctx, community, &pointer, entry, &members)?;
+            member.office = entry.office;
+            members.push(member);
+        }
     }
-    for (index, entry) in new_term.alternates.iter().enumerate() {
-        let alternate =
-            build_member(ctx, community, &format!("/alternates/{index}"), entry, &term.members)?;
-        term.members.push(alternate);
-    }
+    sales::match_flats_by_name(ctx, community, &mut members)?;
 
-    sales::match_flats_by_name(ctx, community, &mut term.members)?;
-    Ok(term)
+    let dates = [new_term.starts_on, new_term.ends_on];
+    Ok(Term::new(dates, new_term.seats, None, members, new_term.members.len()))
 }
 
 /// Whether the caller may still change a term that has ended. A committee may not, or it could give
@@ -241,7 +236,7 @@ pub(super) fn begin_term(
     term.typist = Some(Typist {
         account: by.to_string(),
         on: today,
-        latest_end: is_checked.then_some(term.ends_on),
+        latest_end: is_checked.then_some(term.ends_on()),
     });
 
     announce_members(ctx, community, by, &mut term)?;
@@ -250,9 +245,9 @@ pub(super) fn begin_term(
     Ok(stored_term)
 }
 
-/// Saves a changed term and updates the members' roles. Posts a new list of members if its title
-/// and text differ from `before`.
-fn save_change(
+/// Updates the members' roles after a change. Posts a new list of members if its title and text
+/// differ from `before`.
+fn follow_change(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     by: &AccountId,
@@ -262,15 +257,7 @@ fn save_change(
         announce_members(ctx, &stored_term.community, by, &mut stored_term.term)?;
     }
     roles::sync_roles_with_offices(ctx, stored_term, Some(by))?;
-    audit::record(
-        ctx,
-        &stored_term.community,
-        Some(by),
-        Action::TermChanged,
-        &stored_term.id,
-        &[],
-    )?;
-    stored_term.save(ctx)
+    audit::record(ctx, &stored_term.community, Some(by), Action::TermChanged, &stored_term.id, &[])
 }
 
 /// Sets a term's dates, director and deputy directors.
@@ -329,9 +316,9 @@ pub(super) fn apply_settings(
     let before = notices::describe_members(term);
     let old_director = term.director().map(|member| member.id.clone());
 
-    if settings.ends_on != term.ends_on && term.find_typist(by, today).is_none() {
+    if settings.ends_on != term.ends_on() && term.find_typist(by, today).is_none() {
         term.typist =
-            Some(Typist { account: by.to_string(), on: today, latest_end: Some(term.ends_on) });
+            Some(Typist { account: by.to_string(), on: today, latest_end: Some(term.ends_on()) });
     }
     set_settings(term, settings)?;
     if old_director != settings.director {
@@ -344,7 +331,7 @@ pub(super) fn apply_settings(
         }
     }
 
-    save_change(ctx, stored_term, by, &before)
+    follow_change(ctx, stored_term, by, &before)
 }
 
 /// Rejects changes to a former member, and name changes for a member who is facing recall.
@@ -417,7 +404,7 @@ pub(super) fn apply_details(
     if let Some(account) = details.account.map(AccountId::new) {
         roles::link_staff_account(ctx, stored_term, by, &details.member, &account)?;
     }
-    save_change(ctx, stored_term, by, &before)
+    follow_change(ctx, stored_term, by, &before)
 }
 
 /// Adds the winner of a by-election that was held outside this service.

@@ -1,11 +1,13 @@
-//! Records membership changes, posts them on the board, and updates the members' access.
+//! Records membership changes, and carries out the effects of any change to the seats.
 
 use jiff::civil::Date;
+use yepiao_assembly::seats::{Effect, Fact, list_effects};
 use yepiao_assembly::term::proposal::Change;
-use yepiao_assembly::term::{Event, EventKind, TermError, notices};
+use yepiao_assembly::term::{Event, EventKind, Term, TermError, notices};
 use yepiao_store::ids::{AccountId, BoardEntryId};
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::committee::suspension::{self, Annulment};
 use crate::accounts::committee::{StoredTerm, load_law_and_today, roles};
 use crate::governance::terms::proposals::{Submission, submit};
 use crate::governance::terms::{Announcement, post_announcement, sales};
@@ -27,28 +29,47 @@ pub(super) fn convert_fault(error: TermError) -> Error {
     }
 }
 
-pub(super) fn new_event(ctx: &mut Context<'_>, kind: EventKind, member: &str, day: Date) -> Event {
-    Event {
-        id: ctx.new_uuid(),
-        kind,
-        member: member.to_owned(),
-        day,
-        poll: None,
-        notice: None,
-        posted_on: None,
+/// Updates the members' access and posts notices, after facts were added to the term `before` or
+/// withdrawn from it. The caller saves the term.
+pub(super) fn follow_seats(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    actor: Option<&AccountId>,
+    before: &Term,
+) -> Result<()> {
+    let after = stored_term.term.seating().clone();
+    for effect in list_effects(before.seating(), &after) {
+        match effect {
+            Effect::Suspend => suspension::suspend_roles(ctx, stored_term, actor, Annulment::Now),
+            Effect::Resume => suspension::reinstate(ctx, stored_term, actor, before.ends_on()),
+            Effect::EndAccess(id) => roles::end_access(ctx, stored_term, actor, id),
+            Effect::RestoreAccess(id) => roles::restore_access(ctx, stored_term, actor, id),
+            Effect::Retract(event) => retract_event(ctx, stored_term, actor, event),
+            Effect::Announce(event) => announce_event(ctx, stored_term, actor, event),
+        }?;
     }
+    Ok(())
 }
 
-/// Applies an event and posts it on the board. A member who leaves loses access. The caller saves
-/// the term.
-pub(super) fn apply_event(
+/// Records facts that follow from a poll, and saves the term.
+pub(super) fn record_facts(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    facts: Vec<Fact>,
+) -> Result<()> {
+    let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
+    let before = stored_term.term.clone();
+    stored_term.term.record(facts, today);
+    follow_seats(ctx, stored_term, None, &before)?;
+    stored_term.save(ctx)
+}
+
+fn announce_event(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     actor: Option<&AccountId>,
     event: &Event,
 ) -> Result<()> {
-    stored_term.term.apply(event.clone()).map_err(convert_fault)?;
-
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let name = stored_term.term.find_member(&event.member).map_or("", |member| &member.name);
     let days = if event.kind == EventKind::SteppedIn {
@@ -63,14 +84,7 @@ pub(super) fn apply_event(
         actor,
         Announcement { title_and_text, days: days.value, corrects: None },
     )?;
-    if let Some(recorded_event) = stored_term.term.events.last_mut() {
-        recorded_event.notice = Some(notice.into());
-        recorded_event.posted_on = Some(today);
-    }
-
-    if event.kind.is_departure() {
-        roles::end_access(ctx, stored_term, actor, &event.member)?;
-    }
+    stored_term.term.set_notice(&event.id, &notice);
 
     let kind: &str = event.kind.into();
     // The audit log cannot be erased, so it must not say why a member left.
@@ -110,7 +124,12 @@ pub(super) fn build_manual_event(
     if stored_term.term.has_ended(today) {
         return Err(Refusal::TermEnded.into());
     }
-    Ok(new_event(ctx, kind, member, day.unwrap_or(today.max(stored_term.term.starts_on))))
+    Ok(Event::new(
+        ctx.new_uuid(),
+        kind,
+        member,
+        day.unwrap_or(today.max(stored_term.term.starts_on)),
+    ))
 }
 
 /// Records that a member left or joined on `day`, by default today.
@@ -126,14 +145,17 @@ pub fn record_event(
     submit(ctx, access, stored_term, Change::Event(event))
 }
 
-pub(super) fn apply_manual_event(
+/// Records an event that no poll decided. The caller saves the term.
+pub(super) fn apply_event(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &AccountId,
-    event: &Event,
+    actor: Option<&AccountId>,
+    event: Event,
 ) -> Result<()> {
-    apply_event(ctx, stored_term, Some(by), event)?;
-    stored_term.save(ctx)
+    let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
+    let before = stored_term.term.clone();
+    stored_term.term.apply(event, today).map_err(convert_fault)?;
+    follow_seats(ctx, stored_term, actor, &before)
 }
 
 /// Undoes an event that was recorded by mistake, and posts a correction.
@@ -143,47 +165,43 @@ pub fn withdraw_event(
     stored_term: &mut StoredTerm,
     id: &str,
 ) -> Result<Submission> {
-    if stored_term.term.events.iter().all(|event| event.id != id) {
+    if stored_term.term.events().iter().all(|event| event.id != id) {
         return Err(Error::NotFound);
     }
     submit(ctx, access, stored_term, Change::Undo(id.to_owned()))
 }
 
+/// Withdraws an event that no poll decided. The caller saves the term.
 pub(super) fn apply_withdrawal(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &AccountId,
+    actor: Option<&AccountId>,
     id: &str,
 ) -> Result<()> {
-    let actor = Some(by);
-    let event = stored_term
-        .term
-        .events
-        .iter()
-        .find(|event| event.id == id)
-        .cloned()
-        .ok_or(Refusal::EventStands)?;
-    let name =
-        stored_term.term.find_member(&event.member).map_or_default(|member| member.name.clone());
-    let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
+    let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
+    let after = stored_term.term.without_event(id, today).map_err(convert_fault)?;
+    let before = std::mem::replace(&mut stored_term.term, after);
+    follow_seats(ctx, stored_term, actor, &before)
+}
 
-    if !event.kind.is_departure() {
-        roles::end_access(ctx, stored_term, actor, &event.member)?;
-        stored_term.term.keep_undone_seat(&event, today);
-    }
-    stored_term.term.withdraw(id).map_err(convert_fault)?;
-    if event.kind.is_departure() {
-        roles::restore_access(ctx, stored_term, actor, &event.member)?;
-    }
+fn retract_event(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    actor: Option<&AccountId>,
+    event: &Event,
+) -> Result<()> {
+    let (law, _) = load_law_and_today(ctx, &stored_term.community)?;
+    let member = stored_term.term.find_member_mut(&event.member);
+    let name = member.map_or_default(|member| member.name.clone());
     if event.kind == EventKind::SoldFlat {
         sales::rematch_member_to_roll(ctx, stored_term, &event.member)?;
     }
 
-    let title_and_text = notices::describe_withdrawal(&stored_term.term, &name, &event);
+    let title_and_text = notices::describe_withdrawal(&stored_term.term, &name, event);
     let correction = Announcement {
         title_and_text,
         days: law.members_notice_days.value,
-        corrects: event.notice.map(BoardEntryId::new),
+        corrects: event.notice.as_ref().map(BoardEntryId::new),
     };
     post_announcement(ctx, &stored_term.community, actor, correction)?;
 
@@ -193,7 +211,6 @@ pub(super) fn apply_withdrawal(
         actor,
         Action::TermEventWithdrawn,
         &stored_term.id,
-        &[("event", id.into())],
-    )?;
-    stored_term.save(ctx)
+        &[("event", event.id.as_str().into())],
+    )
 }

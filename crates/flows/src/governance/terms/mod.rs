@@ -1,5 +1,5 @@
-//! Changes the terms of a community's committees. The rules are in [`yepiao_assembly::term`], and
-//! [`committee`](crate::accounts::committee) loads and stores a term.
+//! Changes the terms of a community's committees. The rules are in [`yepiao_assembly::term`] and
+//! [`yepiao_assembly::seats`], and [`committee`](crate::accounts::committee) loads and stores a term.
 
 mod annulments;
 mod catch_up;
@@ -29,7 +29,7 @@ pub use proposals::{
     OpenProposal, Submission, confirm_proposal, find_term_for_proposals, list_open_proposals,
     reject_proposal,
 };
-pub(crate) use sales::compare_with_roll;
+pub(crate) use sales::{compare_with_roll, list_contradicted_sales};
 pub(crate) use tied_seats::{release_abandoned_seats, reserve_tied_seats};
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::notice::Window;

@@ -99,7 +99,7 @@ pub fn create_poll_draft(
                 .ok_or(Refusal::NoVacancy)?;
             let text = format!(
                 "当选委员的任期到本届任期届满（{}）为止。",
-                yepiao_assembly::notice::draft::spoken(stored_term.term.ends_on)
+                yepiao_assembly::notice::draft::spoken(stored_term.term.ends_on())
             );
             let title = "补选业主委员会委员".to_owned();
             let seats = u16::try_from(seats)?;
@@ -205,7 +205,7 @@ fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<N
 /// the allowed range, because a manually entered committee may not follow the rules.
 fn build_next_committee_election(stored_term: &StoredTerm, rules: &RuleSet) -> NewItem {
     let bounds = rules.rules().seats.value;
-    let seats = stored_term.term.seats | 1;
+    let seats = stored_term.term.seats() | 1;
     let seats =
         if seats == bounds.small_seats { seats } else { seats.max(bounds.min).min(bounds.max) };
     let most_alternates = rules.rules().alternates.value.most(seats.into());

@@ -26,7 +26,8 @@ use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
 };
-use crate::governance::terms::{entry, events};
+use crate::governance::terms::entry;
+use crate::governance::terms::events::{apply_event, apply_withdrawal, convert_fault};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The outcome of submitting a manually entered change.
@@ -44,7 +45,7 @@ pub struct OpenProposal {
 }
 
 /// Validates a change, and returns the term as it would be afterwards.
-fn preview(term: &Term, change: &Change) -> Result<Term> {
+fn preview(term: &Term, change: &Change, today: Date) -> Result<Term> {
     let mut after = term.clone();
     match change {
         Change::NewTerm(new_term) => after = Term::clone(new_term),
@@ -55,12 +56,12 @@ fn preview(term: &Term, change: &Change) -> Result<Term> {
             member.holding.clone_from(&details.holding);
             member.account = details.account.clone().or(member.account.take());
         }
-        Change::Event(event) => after.apply(event.clone()).map_err(events::convert_fault)?,
+        Change::Event(event) => after.apply(event.clone(), today).map_err(convert_fault)?,
         Change::NewMember(member, event) => {
-            after.members.push(Member::clone(member));
-            after.apply(event.clone()).map_err(events::convert_fault)?;
+            after.enrol(Member::clone(member));
+            after.apply(event.clone(), today).map_err(convert_fault)?;
         }
-        Change::Undo(event) => drop(after.withdraw(event).map_err(events::convert_fault)?),
+        Change::Undo(event) => after = term.without_event(event, today).map_err(convert_fault)?,
         Change::InForce => {}
     }
     Ok(after)
@@ -94,11 +95,8 @@ impl Effect<'_> {
 
     /// Whether the change records an election win, which the service cannot verify.
     fn adds_elected_member(&self) -> bool {
-        self.after
-            .events
-            .iter()
-            .skip(self.before.events.len())
-            .any(|event| event.kind == EventKind::Elected)
+        let mut added = self.after.events().iter().skip(self.before.events().len());
+        added.any(|event| event.kind == EventKind::Elected)
     }
 
     /// Each member or alternate whose name changes, before and after.
@@ -123,9 +121,9 @@ impl Effect<'_> {
         let before = self.before;
         let after = self.after;
         let is_fitted = committee_status == CommitteeStatus::Interim
-            && after.ends_on < before.ends_on
-            && add_years(today, 1).is_some_and(|day| after.ends_on > day);
-        after.starts_on != before.starts_on || (after.ends_on != before.ends_on && !is_fitted)
+            && after.ends_on() < before.ends_on()
+            && add_years(today, 1).is_some_and(|day| after.ends_on() > day);
+        after.starts_on != before.starts_on || (after.ends_on() != before.ends_on() && !is_fitted)
     }
 }
 
@@ -160,7 +158,9 @@ fn needs_committee(
             }
             _ => false,
         },
-        (old, new) => old.is_some() || (new.is_some() && after.events.len() == before.events.len()),
+        (old, new) => {
+            old.is_some() || (new.is_some() && after.events().len() == before.events().len())
+        }
     };
 
     Ok(appoints_director
@@ -223,9 +223,11 @@ fn find_second_approver(
         .then_some(Side::Committee));
     }
 
-    let latest_end =
-        typist.and_then(|typist| typist.latest_end).unwrap_or(before.ends_on).max(before.ends_on);
-    let extends = !is_own_entry && after.ends_on > latest_end;
+    let latest_end = typist
+        .and_then(|typist| typist.latest_end)
+        .unwrap_or(before.ends_on())
+        .max(before.ends_on());
+    let extends = !is_own_entry && after.ends_on() > latest_end;
     let replaces_member =
         !is_own_entry && effect.renamed().any(|(old, new)| !old.may_be_same_person(new));
     Ok((extends || replaces_member || effect.adds_elected_member()).then_some(Side::Street))
@@ -252,22 +254,22 @@ fn apply(
                 *term,
                 is_checked,
             )?;
-            Ok(())
+            return Ok(());
         }
-        Change::Settings(settings) => entry::apply_settings(ctx, stored_term, by, &settings),
-        Change::Details(details) => entry::apply_details(ctx, stored_term, by, details),
-        Change::Event(event) => events::apply_manual_event(ctx, stored_term, by, &event),
+        Change::Settings(settings) => entry::apply_settings(ctx, stored_term, by, &settings)?,
+        Change::Details(details) => entry::apply_details(ctx, stored_term, by, details)?,
+        Change::Event(event) => apply_event(ctx, stored_term, Some(by), event)?,
         Change::NewMember(member, event) => {
-            stored_term.term.members.push(*member);
-            events::apply_manual_event(ctx, stored_term, by, &event)
+            stored_term.term.enrol(*member);
+            apply_event(ctx, stored_term, Some(by), event)?;
         }
-        Change::Undo(event) => events::apply_withdrawal(ctx, stored_term, by, &event),
+        Change::Undo(event) => apply_withdrawal(ctx, stored_term, Some(by), &event)?,
         Change::InForce => {
             stored_term.term.is_unconfirmed = false;
             entry::announce_members(ctx, &stored_term.community, by, &mut stored_term.term)?;
-            stored_term.save(ctx)
         }
     }
+    stored_term.save(ctx)
 }
 
 /// Applies a change without a supervisor's approval. Owners see it marked as unconfirmed.
@@ -303,7 +305,8 @@ pub(super) fn submit(
     change: Change,
 ) -> Result<Submission> {
     let by = &access.caller().account;
-    let after = preview(&stored_term.term, &change)?;
+    let (_, today) = load_law_and_today(ctx, access.community())?;
+    let after = preview(&stored_term.term, &change, today)?;
 
     match find_second_approver(ctx, access, stored_term, &change, &after)? {
         None => apply(ctx, stored_term, by, change, false)?,
@@ -312,7 +315,6 @@ pub(super) fn submit(
         }
         Some(waits_for) => {
             let id = ctx.new_uuid();
-            let (_, today) = load_law_and_today(ctx, access.community())?;
             audit::record_in_community(
                 ctx,
                 access,

@@ -1,9 +1,11 @@
 //! Matches members to flats on the roll, and detects when a new roll version shows that a member
 //! has sold their flat.
 
+use jiff::ToSpan as _;
+use jiff::civil::Date;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, Ownership, find_only_holding};
-use yepiao_assembly::term::{EventKind, Member, Office};
+use yepiao_assembly::term::{Event, EventKind, Member, Office};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::owners::roll;
@@ -11,9 +13,12 @@ use yepiao_store::owners::roll;
 use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
 };
-use crate::governance::terms::events::{apply_event, new_event};
+use crate::governance::terms::events::{apply_event, apply_withdrawal};
 use crate::owners::rolls::{self, Unit, holders};
 use crate::{Context, Result};
+
+/// For how many days after a member's sale the roll is checked for the seller's name.
+const SALE_CHECK_DAYS: i64 = 180;
 
 /// Finds the owner with this name in a flat, in version `number` of the roll. `unit` may be spelled
 /// as the user typed it.
@@ -92,6 +97,7 @@ pub(crate) fn compare_with_roll(
         }
     }
 
+    reinstate_listed_owners(ctx, &mut stored_term, actor)?;
     remove_members_who_sold(ctx, &mut stored_term, actor)?;
     if stored_term.term.members == before { Ok(()) } else { stored_term.save(ctx) }
 }
@@ -114,6 +120,49 @@ fn is_first_named_owner(
         }
     }
     Ok(false)
+}
+
+/// Lists the recent sales after which the newest roll has the seller as the flat's owner.
+pub(crate) fn list_contradicted_sales(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    today: Date,
+) -> Result<Vec<Event>> {
+    let StoredTerm { community, term, .. } = stored_term;
+    let since = today.saturating_sub(SALE_CHECK_DAYS.days());
+
+    let mut sales = Vec::new();
+    for event in term.events() {
+        let seller = term.find_member(&event.member).filter(|member| member.left_on().is_some());
+        if let Some(holding) = seller.and_then(|seller| seller.holding.as_ref())
+            && event.kind == EventKind::SoldFlat
+            && event.day >= since
+        {
+            let number = roll::latest_version_number(ctx.conn, community)?;
+            let unit = holders::find_unit(ctx, community, number, &holding.unit)?;
+            sales.extend(unit.and_then(|unit| holding.renew(&unit)).map(|_| event.clone()));
+        }
+    }
+    Ok(sales)
+}
+
+/// Brings back the members whom only a mistake on the roll removed, unless their seats are taken.
+fn reinstate_listed_owners(
+    ctx: &mut Context<'_>,
+    stored_term: &mut StoredTerm,
+    actor: &AccountId,
+) -> Result<()> {
+    let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
+    for sale in list_contradicted_sales(ctx, stored_term, today)? {
+        if sale.is_from_roll
+            && !stored_term.term.has_ended(today)
+            && stored_term.term.without_event(&sale.id, today).is_ok()
+            && !guards::is_account_being_recalled(ctx, stored_term, actor)?
+        {
+            apply_withdrawal(ctx, stored_term, None, &sale.id)?;
+        }
+    }
+    Ok(())
 }
 
 /// Removes a member who has sold their flat, and flags members whose ownership is unclear. The
@@ -151,9 +200,9 @@ fn remove_members_who_sold(
     if let [seller] = sellers.as_slice()
         && may_remove_automatically(ctx, stored_term, actor, seller)?
     {
-        let event =
-            new_event(ctx, EventKind::SoldFlat, seller, today.max(stored_term.term.starts_on));
-        apply_event(ctx, stored_term, None, &event)?;
+        let day = today.max(stored_term.term.starts_on);
+        let sale = Event::new(ctx.new_uuid(), EventKind::SoldFlat, seller, day);
+        apply_event(ctx, stored_term, None, Event { is_from_roll: true, ..sale })?;
     }
     Ok(())
 }
@@ -180,8 +229,9 @@ fn may_remove_automatically(
     let term = &stored_term.term;
     let (law, _) = load_law_and_today(ctx, &stored_term.community)?;
     let Some(member) = term.sitting().find(|member| member.id == seller) else { return Ok(true) };
-    let filled_seats = usize::from(term.seats).saturating_sub(term.count_vacancies());
-    if !term.has_too_few(law) && law.has_too_few(filled_seats.saturating_sub(1), term.seats.into())
+    let filled_seats = usize::from(term.seats()).saturating_sub(term.count_vacancies());
+    if !term.has_too_few(law)
+        && law.has_too_few(filled_seats.saturating_sub(1), term.seats().into())
     {
         return Ok(false);
     }
@@ -206,7 +256,7 @@ fn compare_holdings(
 
     let mut tracked_members = Vec::new();
     let mut missing_members = Vec::new();
-    for member in stored_term.term.members.iter().filter(|member| member.left_on.is_none()) {
+    for member in stored_term.term.members.iter().filter(|member| member.left_on().is_none()) {
         let Some(holding) = &member.holding else { continue };
         let current_unit = holders::find_unit(ctx, community, number, &holding.unit)?;
         if current_unit.as_ref().is_none_or(|unit| holding.renew(unit).is_none()) {

@@ -1,12 +1,14 @@
 //! Frees the seats that are reserved for a re-vote if none of the tied candidates stands again.
 
+use yepiao_assembly::seats::{Fact, Tie};
 use yepiao_store::governance::term;
 use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 
 use crate::accounts::committee::{
-    PollPurpose, StoredTerm, list_running_polls, load_law_and_day, load_law_and_today, lock_current,
+    PollPurpose, StoredTerm, list_running_polls, load_law_and_today, lock_current,
 };
-use crate::governance::terms::elections::{find_final_time, find_tied_seats};
+use crate::governance::terms::elections::{count_tied_seats, find_final_time};
+use crate::governance::terms::events::record_facts;
 use crate::governance::terms::{Announcement, post_announcement};
 use crate::voting::polls::{self, Poll};
 use crate::voting::ties;
@@ -19,41 +21,33 @@ pub(crate) fn release_abandoned_seats(
     community: &CommunityId,
 ) -> Result<()> {
     let Some(mut stored_term) = lock_running_term(ctx, community)? else { return Ok(()) };
-    let Some(tied) = stored_term.term.tied_seats.take() else { return Ok(()) };
-
-    // Revoking an annulment reserves the seats again, even if they were released before.
-    if stored_term.term.released_ties.contains_key(&tied.poll) {
-        return stored_term.save(ctx);
+    for (poll, seats) in stored_term.term.seating().clone().open_ties() {
+        if ties::is_tie_abandoned(ctx, &PollId::new(poll))? {
+            let text = format!(
+                "据登记，得票相同的候选人都已退出或不能参选，再次表决已经取消。\
+                 剩余的 {seats} 个席位按空缺处理。登记有误的，请向街道或社区反映。"
+            );
+            let notice = announce(ctx, community, "关于再次表决取消、席位空缺的公告", text, None)?;
+            let fact = Fact::TieEnded { poll: poll.to_owned(), notice: Some(notice.into()) };
+            record_facts(ctx, &mut stored_term, vec![fact])?;
+        }
     }
-    if !ties::is_tie_abandoned(ctx, &PollId::new(&tied.poll))? {
-        return Ok(());
-    }
-
-    let text = format!(
-        "据登记，得票相同的候选人都已退出或不能参选，再次表决已经取消。\
-         剩余的 {} 个席位按空缺处理。登记有误的，请向街道或社区反映。",
-        tied.count
-    );
-    let notice = announce(ctx, community, "关于再次表决取消、席位空缺的公告", text, None)?;
-
-    stored_term.term.released_ties.insert(tied.poll, notice.into());
-    stored_term.save(ctx)
+    Ok(())
 }
 
 /// Makes sure that the winner of a new re-vote has a seat, by taking back a release if necessary.
 pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Result<()> {
     let community = &tied_poll.row.community_id;
     let Some(mut stored_term) = lock_running_term(ctx, community)? else { return Ok(()) };
-    let Some(notice) = stored_term.term.released_ties.remove(tied_poll.row.id.as_str()) else {
-        return refuse_tie_of_earlier_term(ctx, tied_poll, &stored_term);
+    let poll = tied_poll.row.id.to_string();
+    let (untouched_seats, notice) = match stored_term.term.seating().find_tie(&poll) {
+        None => return refuse_tie_of_earlier_term(ctx, tied_poll, &stored_term),
+        Some(Tie::Open(_)) => return Ok(()),
+        Some(Tie::Ended { untouched_seats, notice }) => (*untouched_seats, notice.clone()),
     };
 
-    // Once the seats have been filled, the tied candidates have no claim to a later vacancy.
-    let tied = find_tied_seats(ctx, tied_poll)?.ok_or(Refusal::NoTie)?;
-    let final_at = find_final_time(ctx, tied_poll)?;
-    let (_, tied_on) = load_law_and_day(ctx, community, final_at)?;
-    let term = &stored_term.term;
-    if !term.has_kept_empty(tied.count, tied_on) || term.tied_seats.is_some() {
+    let seats = count_tied_seats(ctx, tied_poll)?;
+    if untouched_seats < seats {
         return Err(Refusal::TiedSeatsTaken.into());
     }
 
@@ -62,12 +56,9 @@ pub(crate) fn reserve_tied_seats(ctx: &mut Context<'_>, tied_poll: &Poll) -> Res
         return Err(Refusal::TermPollRuns.into());
     }
 
-    let text =
-        format!("剩余的 {} 个席位不再按空缺处理，仍由业主对得票相同的候选人再次表决。", tied.count);
-    announce(ctx, community, "关于恢复再次表决的公告", text, Some(BoardEntryId::new(notice)))?;
-
-    stored_term.term.tied_seats = Some(tied);
-    stored_term.save(ctx)
+    let text = format!("剩余的 {seats} 个席位不再按空缺处理，仍由业主对得票相同的候选人再次表决。");
+    announce(ctx, community, "关于恢复再次表决的公告", text, notice.map(BoardEntryId::new))?;
+    record_facts(ctx, &mut stored_term, vec![Fact::Tied { poll, seats }])
 }
 
 fn refuse_tie_of_earlier_term(

@@ -144,7 +144,7 @@ fn list_members(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Me
         return Ok(Vec::new());
     }
 
-    Ok(stored.term.members.into_iter().filter(|member| member.left_on.is_none()).collect())
+    Ok(stored.term.members.into_iter().filter(|member| member.left_on().is_none()).collect())
 }
 
 /// Lists a version's units that may [belong to](belongs_to) a member, in the order of the roll.

@@ -95,7 +95,7 @@ const NO_TIED_CANDIDATES_LEFT: Template = Template {
 /// Says what to do if there is nobody to publish and nominations are closed.
 pub(super) fn find_empty_list_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
     let template = match poll.phase() {
-        _ if poll.revote_of.is_some() => NO_TIED_CANDIDATES_LEFT,
+        _ if poll.revote_of().is_some() => NO_TIED_CANDIDATES_LEFT,
         Phase::CandidatesPublished => NO_CANDIDATES_LEFT,
         _ => return Ok(None),
     };

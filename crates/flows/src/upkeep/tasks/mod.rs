@@ -399,7 +399,7 @@ fn list_done(
     let to_done = |(duty, subject, at): (String, String, Timestamp)| {
         let duty = Duty::parse(&duty)?;
         let member = term.and_then(|StoredTerm { term, .. }| {
-            term.find_member(&term.events.iter().find(|event| event.id == subject)?.member)
+            term.find_member(&term.events().iter().find(|event| event.id == subject)?.member)
         });
         let (area, roles) = duty_words::assign_duty(duty);
         let task = Task::new(TaskKind::Duty(duty), area, roles, duty_words::describe_duty(duty));

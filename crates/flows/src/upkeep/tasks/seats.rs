@@ -56,7 +56,7 @@ pub(super) fn find_seat_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Optio
 
     // A re-vote covers only the tied seats, and an alternate takes a seat without an election.
     if election.scope == Scope::Vacancies
-        && poll.revote_of.is_none()
+        && poll.revote_of().is_none()
         && let Some(stored_term) = committee::find_current(ctx, &poll.row.community_id)?
         && stored_term.term.next_alternate().is_none()
         && stored_term.term.count_vacancies() > usize::from(election.seats)

@@ -8,11 +8,10 @@ use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::term::{Event, EventKind, Member, Office, Term};
 use yepiao_store::accounts::membership::{self, Role};
 use yepiao_store::ids::PollId;
-use yepiao_store::owners::roll;
 
 use crate::accounts::committee::{self, StoredTerm};
 use crate::governance::duties::OpenDuty;
-use crate::owners::rolls::holders;
+use crate::governance::terms;
 use crate::upkeep::tasks::backlogs::{BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Stakes, Task};
@@ -20,8 +19,6 @@ use crate::upkeep::tasks::{days, term_words as words};
 use crate::voting::ties;
 use crate::{CommunityAccess, Context, Result};
 
-/// How many days after a member's sale the roll is checked for the seller's name.
-const SALE_REMINDER_DAYS: i64 = 180;
 /// How many days after an election the committee director is reminded about members without an
 /// account.
 const INVITATION_REMINDER_DAYS: i64 = 60;
@@ -106,15 +103,11 @@ pub(super) fn list_undated_tasks(
         let doubted = term.members.iter().filter(|member| member.is_in_doubt());
         tasks.extend(doubted.map(|member| words::MEMBER_IN_DOUBT.build().with_member(member)));
 
-        tasks.extend(find_tie_task(ctx, term, counted)?);
-
-        for event in term.events.iter().filter(|event| event.kind == EventKind::SoldFlat) {
-            let seller = term
-                .find_member(&event.member)
-                .filter(|_| days::count_days(event.day, today) <= SALE_REMINDER_DAYS);
-            if let Some(seller) = seller {
-                tasks.extend(find_sale_task(ctx, stored_term, seller, event)?);
-            }
+        for (tied_poll, _) in term.seating().open_ties() {
+            tasks.extend(find_tie_task(ctx, PollId::new(tied_poll), counted)?);
+        }
+        for sale in terms::list_contradicted_sales(ctx, stored_term, today)? {
+            tasks.extend(find_sale_task(term, &sale, today));
         }
 
         tasks.extend(has_lost_deputy(term, today).then(|| words::CHOOSE_DEPUTY.build()));
@@ -150,14 +143,11 @@ pub(super) fn list_undated_tasks(
 /// The task to resolve a tie, unless a re-vote on it has begun.
 fn find_tie_task(
     ctx: &mut Context<'_>,
-    term: &Term,
+    tied_poll: PollId,
     counted: &CommunityBacklogs,
 ) -> Result<Option<Task>> {
-    let Some(seats) = &term.tied_seats else { return Ok(None) };
-    let tied_poll = PollId::new(&seats.poll);
-
     for poll in counted.polls.iter().map(|other| &other.poll) {
-        if poll.revote_of.as_ref() == Some(&tied_poll) && !ties::is_outdated_revote(ctx, poll)? {
+        if poll.revote_of() == Some(&tied_poll) && !ties::is_outdated_revote(ctx, poll)? {
             return Ok(None);
         }
     }
@@ -169,7 +159,7 @@ fn find_tie_task(
 fn has_lost_deputy(term: &Term, today: Date) -> bool {
     let deputies = term.members.iter().filter(|member| member.office == Office::Deputy);
     let has_left = deputies
-        .filter_map(|member| member.left_on)
+        .filter_map(Member::left_on)
         .any(|day| days::count_days(day, today) <= DEPUTY_REMINDER_DAYS);
     has_left
         && term.director().is_some()
@@ -208,7 +198,7 @@ pub(super) fn put_reinstatements_first(term: &Term, tasks: &mut Vec<Task>) {
         })
     };
     let events: Vec<&String> =
-        term.events.iter().filter(is_in_question).map(|event| &event.id).collect();
+        term.events().iter().filter(is_in_question).map(|event| &event.id).collect();
     if events.is_empty() {
         return;
     }
@@ -224,37 +214,30 @@ pub(super) fn put_reinstatements_first(term: &Term, tasks: &mut Vec<Task>) {
 
 /// The task to undo a departure. Its subject is the event to undo next. There is none if the owners
 /// have filled the seat in an election since.
-fn find_reinstatement_task(term: &Term, member: &Member, sale: &Event) -> Option<Task> {
-    let can_undo = |event: &Event| term.clone().withdraw(&event.id).is_ok();
+fn find_reinstatement_task(
+    term: &Term,
+    member: &Member,
+    sale: &Event,
+    today: Date,
+) -> Option<Task> {
+    let can_undo = |event: &Event| term.without_event(&event.id, today).is_ok();
     if can_undo(sale) {
         return Some(words::REINSTATE_MEMBER.build().with_member(member).with_subject(&sale.id));
     }
 
-    let mut later = term.events.iter().rev().take_while(|event| event.id != sale.id);
+    let mut later = term.events().iter().rev().take_while(|event| event.id != sale.id);
     let succession = later.find(|event| event.kind == EventKind::SteppedIn && can_undo(event))?;
     Some(words::FREE_SEAT.build().with_member(member).with_subject(&succession.id))
 }
 
-/// The task for a member who left after a sale, if the roll lists them as the owner of their flat.
-fn find_sale_task(
-    ctx: &mut Context<'_>,
-    stored_term: &StoredTerm,
-    seller: &Member,
-    sale: &Event,
-) -> Result<Option<Task>> {
-    let community = &stored_term.community;
-    let Some(holding) = &seller.holding else { return Ok(None) };
-    let number = roll::latest_version_number(ctx.conn, community)?;
-    if holders::find_unit(ctx, community, number, &holding.unit)?
-        .and_then(|unit| holding.renew(&unit))
-        .is_none()
-    {
-        return Ok(None);
-    }
+/// The task for a member who left after a sale, but whom the roll lists as the owner of their flat.
+fn find_sale_task(term: &Term, sale: &Event, today: Date) -> Option<Task> {
+    let seller = term.find_member(&sale.member)?;
+    let holding = seller.holding.as_ref()?;
 
     // The roll itself suggested this sale, and has been changed back since.
     if holding.is_in_doubt {
-        return Ok(find_reinstatement_task(&stored_term.term, seller, sale));
+        return find_reinstatement_task(term, seller, sale, today);
     }
 
     let parts = [&holding.unit.building, &holding.unit.stair, &holding.unit.room];
@@ -270,9 +253,9 @@ fn find_sale_task(
     let task = words::RECORD_SALE
         .build()
         .with_words([label_unit(&holding.unit).as_str(), english_flat(&holding.unit).as_str()]);
-    Ok(Some(Task {
+    Some(Task {
         screen: task.screen.replace("ID", &segment),
         subject: Some(seller.id.clone()),
         ..task
-    }))
+    })
 }

@@ -133,7 +133,7 @@ pub(crate) fn has_copied_nominations(ctx: &mut Context<'_>, poll: &Poll) -> Resu
     let is_copy = |row: &Row| {
         row.created_at < poll.row.created_at && row.standing != NominationStatus::Withdrawn
     };
-    Ok(poll.revote_of.is_none() && nomination::all(ctx.conn, &poll.row.id)?.iter().any(is_copy))
+    Ok(poll.revote_of().is_none() && nomination::all(ctx.conn, &poll.row.id)?.iter().any(is_copy))
 }
 
 fn copy_nomination(

@@ -452,7 +452,7 @@ fn phase_for_nominees(poll: &Poll) -> Phase {
 fn check_nominations_open(poll: &Poll) -> Result<(), Refusal> {
     poll.election().ok_or(Refusal::NothingToElect)?;
     match phase_for_nominees(poll) {
-        Phase::Nominating if poll.revote_of.is_some() => Err(Refusal::OnlyTheTied),
+        Phase::Nominating if poll.revote_of().is_some() => Err(Refusal::OnlyTheTied),
         Phase::Nominating => Ok(()),
         _ => Err(Refusal::NominationClosed),
     }

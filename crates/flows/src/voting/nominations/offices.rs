@@ -179,15 +179,14 @@ pub(super) fn find_seat_remark(
             poll.election().is_some_and(|election| election.scope == Scope::Vacancies);
 
         // Until a renewal is final, its re-vote is open to members of the outgoing committee.
-        let is_for_this_term = poll.revote_of.as_ref().is_none_or(|tied_poll| {
-            term.tied_seats.as_ref().is_some_and(|tied| tied.poll == tied_poll.as_str())
-        });
+        let is_for_this_term =
+            poll.revote_of().is_none_or(|tied_poll| term.seating().find_tie(tied_poll).is_some());
         return Ok((fills_vacancies && is_for_this_term && !poll.has_ended())
             .then_some(SeatRemark::Sitting));
     }
 
     let mut own_events = term
-        .events
+        .events()
         .iter()
         .rev()
         .filter(|event| matching_members.iter().any(|member| member.id == event.member));

@@ -202,7 +202,7 @@ fn needs_group_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let is_group_formed = community::by_id(ctx.conn, &row.community_id)?
         .is_some_and(|community| community.group_formed_on.is_some());
     let has_group = poll.origin.convener == Convener::PreparatoryGroup
-        && !poll.is_second_round()
+        && poll.first_round().is_none()
         && (is_group_formed || poll.election().is_some_and(|item| item.scope == Scope::Whole));
     Ok(has_group
         && !rows::is_frozen_in_other_poll(ctx.conn, &row.community_id, &row.id, Kind::GroupFormed)?)

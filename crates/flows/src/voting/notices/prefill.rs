@@ -85,7 +85,7 @@ pub(super) fn collect_prefill(
             members.extend(list_invited_colleagues(ctx, poll)?);
         }
         Kind::Meeting => {
-            if let Some(first_round) = &poll.follows {
+            if let Some(first_round) = poll.run_off_of() {
                 prefill.first_round =
                     poll::by_id(ctx.conn, first_round)?.map_or_default(|row| row.title);
             } else if let Some(last) = &poll.origin.previous_poll_id {

@@ -261,12 +261,12 @@ fn set_content(
     let vote = poll.rules.rules().candidate_vote.value.into();
     let items: Vec<AgendaItem> =
         content.items.into_iter().map(|item| item.into_item(vote)).collect();
-    if poll.follows.is_some()
+    if poll.run_off_of().is_some()
         && (!differ_only_in_wording(&items, &poll.items) || content.scope != poll.scope)
     {
         return Err(Refusal::RunOffFixed.into());
     }
-    if poll.revote_of.is_some() && !differ_only_in_wording(&items, &poll.items) {
+    if poll.revote_of().is_some() && !differ_only_in_wording(&items, &poll.items) {
         return Err(Refusal::RevoteFixed.into());
     }
 

@@ -64,7 +64,7 @@ pub use locked::{LockedPoll, lock, lock_at_version};
 pub(crate) use locked::{lock_as_system, lock_public};
 pub use open::notice_posted_since;
 pub(crate) use open::waive_notice_period;
-pub(crate) use origin::{find_in_lineage, find_term_convener, record_origin};
+pub(crate) use origin::{find_in_lineage, find_term_convener, link, load_origins, record_origin};
 pub use paper_only::VotingMethod;
 pub(crate) use petition::link_petition;
 pub(crate) use place::{follow_place, move_drafts};
@@ -128,7 +128,7 @@ use yepiao_store::ids::{AccountId, CommunityId, Entity, PollId};
 use yepiao_store::voting::poll::{self, Poll as Row};
 use yepiao_store::voting::poll_origin::{self, Origin};
 use yepiao_store::voting::poll_step::{self, Step, StepAction};
-use yepiao_store::voting::{published, revote as revotes, timer};
+use yepiao_store::voting::{published, timer};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::two_people::TwoPeople;
@@ -139,15 +139,13 @@ use crate::voting::notices::CurrentNotice;
 use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 /// A poll with its parsed columns. When polls are listed, the only related data loaded is the
-/// agenda and the decisions.
+/// agenda, the origin and the decisions.
 #[derive(Debug)]
 pub struct Poll {
     pub row: Row,
     /// The poll's state machine.
     pub course: Course,
     pub rules: RuleSet,
-    /// For a re-vote: the id of the poll that ended in a tie.
-    pub revote_of: Option<PollId>,
     /// The questions. The committee election includes the published candidates and the voting
     /// method from the rule set.
     pub items: Vec<AgendaItem>,
@@ -157,8 +155,6 @@ pub struct Poll {
     pub scope: Vec<Part>,
     /// The poll's general attachments. Items and options have their own.
     pub annexes: Vec<Annex>,
-    /// For a run-off: the id of the first round.
-    pub follows: Option<PollId>,
     /// The run-off that follows this poll.
     pub run_off: Option<agenda::RunOff>,
     /// The contact details that are shown to owners, if they have been set.
@@ -167,8 +163,7 @@ pub struct Poll {
     pub removed_candidates: Vec<RemovedCandidate>,
     /// The notice for the poll's current publication. It is not loaded when polls are listed.
     pub notice: Option<CurrentNotice>,
-    /// The convener, and the poll that this one was copied from. Neither is loaded when polls are
-    /// listed.
+    /// The convener, and the polls that this one follows or was copied from.
     pub origin: Origin,
     /// The decision on each question. Empty until the poll is counted.
     decisions: Vec<ItemDecision>,
@@ -216,11 +211,9 @@ impl Poll {
             meaning: column::from_json("polls.meaning", &row.meaning)?,
             scope: Vec::new(),
             annexes: Vec::new(),
-            follows: None,
             row,
             course,
             rules,
-            revote_of: None,
             run_off: None,
             items,
             contact: None,
@@ -237,11 +230,9 @@ impl Poll {
 
     /// Builds a poll from its row, loading related data from other tables.
     pub fn read(ctx: &mut Context<'_>, row: Row) -> Result<Self> {
-        let revote_of = revotes::tied_poll(ctx.conn, &row.id)?;
         let contact = contact::find(ctx, &row.id)?;
         let struck = strikes::list_removed_candidates(ctx, &row.id)?;
-        let mut poll =
-            Self { revote_of, contact, removed_candidates: struck, ..Self::from_row(row)? };
+        let mut poll = Self { contact, removed_candidates: struck, ..Self::from_row(row)? };
 
         poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
         agenda::load_agenda(ctx, &mut poll)?;
@@ -256,6 +247,7 @@ impl Poll {
         for poll in &mut polls {
             agenda::load_agenda(ctx, poll)?;
         }
+        load_origins(ctx, &mut polls)?;
         load_decisions(ctx, &mut polls)?;
         Ok(polls)
     }
@@ -377,7 +369,7 @@ impl Poll {
             roll: self.course.roll().map_or_else(|| Digest::of(b""), |roll| roll.digest),
             extent: self.scope.clone(),
             annexes: self.annexes.clone(),
-            follows: self.follows.clone().map(String::from),
+            follows: self.run_off_of().cloned().map(String::from),
             paper_only: None,
             ballot: None,
             participation_visible: None,

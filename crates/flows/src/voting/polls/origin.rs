@@ -1,10 +1,12 @@
-//! Tracks a poll's convener (召集人) and the earlier polls that it was copied from.
+//! Tracks a poll's convener (召集人) and the earlier polls that it follows or was copied from.
+
+use std::collections::HashMap;
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::relay::Enterer;
 use yepiao_store::ids::{CommunityId, PollId};
-use yepiao_store::voting::poll_origin::{self, Origin};
+use yepiao_store::voting::poll_origin::{self, Purpose};
 
 use crate::accounts::{committee, relay};
 use crate::voting::polls::{Context, LockedPoll, Poll};
@@ -16,6 +18,42 @@ impl Poll {
     pub fn relayed_by(&self) -> Option<Enterer> {
         self.origin.relayed_by.or_else(|| Enterer::assume(self.origin.convener))
     }
+
+    /// For a re-vote: the id of the poll that ended in a tie.
+    pub fn revote_of(&self) -> Option<&PollId> {
+        self.origin.follows(Purpose::Revote)
+    }
+
+    /// For a run-off: the id of the first round.
+    pub fn run_off_of(&self) -> Option<&PollId> {
+        self.origin.follows(Purpose::RunOff)
+    }
+
+    /// For a re-vote or a run-off: the id of the first round.
+    pub(crate) fn first_round(&self) -> Option<&PollId> {
+        self.revote_of().or(self.run_off_of())
+    }
+}
+
+/// Loads the origins of all the polls in a single query.
+pub(crate) fn load_origins(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Result<()> {
+    let ids: Vec<&PollId> = polls.iter().map(|poll| &poll.row.id).collect();
+    let mut origins: HashMap<_, _> = poll_origin::list(ctx.conn, &ids)?.into_iter().collect();
+    for poll in polls {
+        poll.origin = origins.remove(&poll.row.id).unwrap_or_default();
+    }
+    Ok(())
+}
+
+/// Records that a poll follows the result of an `earlier` one.
+pub(crate) fn link(
+    ctx: &mut Context<'_>,
+    poll: &mut LockedPoll,
+    earlier: &PollId,
+    purpose: Purpose,
+) -> Result<()> {
+    poll.origin.follow(earlier, purpose);
+    Ok(poll_origin::set(ctx.conn, &poll.row.id, &poll.origin)?)
 }
 
 /// Returns the owners' committee during its term, and the residents' committee after it. `None` if
@@ -73,13 +111,10 @@ pub(crate) fn record_origin(
     target: &PollId,
     convener: Convener,
 ) -> Result<()> {
-    let previous_poll_id = Some(source.row.id.clone());
-    let origin = Origin {
-        convener,
-        previous_poll_id,
-        relayed_by: None,
-        ..poll_origin::get(ctx.conn, target)?
-    };
+    let mut origin = poll_origin::get(ctx.conn, target)?;
+    origin.convener = convener;
+    origin.previous_poll_id = Some(source.row.id.clone());
+    origin.relayed_by = None;
     Ok(poll_origin::set(ctx.conn, target, &origin)?)
 }
 

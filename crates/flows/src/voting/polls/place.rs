@@ -102,7 +102,10 @@ pub(crate) fn follow_place(
 ) -> Result<()> {
     let place = communities::get(ctx, access)?.rules;
     // A second round must be decided under the rules of the first.
-    if poll.phase() != Phase::Draft || poll.is_second_round() || poll.rules.rules().id == place {
+    if poll.phase() != Phase::Draft
+        || poll.first_round().is_some()
+        || poll.rules.rules().id == place
+    {
         return Ok(());
     }
 

@@ -88,7 +88,7 @@ fn count_voters(ctx: &mut Context<'_>, community: &Community) -> Result<Option<u
 impl Poll {
     /// Whether owners are invited to stand. A re-vote is only between the tied candidates.
     pub(crate) fn calls_for_candidates(&self) -> bool {
-        self.election().is_some() && self.revote_of.is_none()
+        self.election().is_some() && self.revote_of().is_none()
     }
 }
 

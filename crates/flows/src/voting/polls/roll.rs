@@ -381,7 +381,7 @@ pub(crate) fn load_original_roll(
 /// Refuses a new poll in an unsupported place. A poll that is under way may finish, with its second
 /// round, and its result has a warning.
 pub(crate) fn check_may_start(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    if poll.phase() == Phase::Draft && !poll.is_second_round() {
+    if poll.phase() == Phase::Draft && poll.first_round().is_none() {
         communities::check_place_supported(ctx, &poll.row.community_id)?;
     }
     Ok(())

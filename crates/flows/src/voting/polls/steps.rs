@@ -124,7 +124,7 @@ pub(crate) fn cancel_by_ruling(
 fn follow_cancellation(ctx: &mut Context<'_>, poll: &LockedPoll) -> Result<()> {
     nominations::delete_form_photos(ctx, poll)?;
 
-    if poll.revote_of.is_some() {
+    if poll.revote_of().is_some() {
         reactions::after_revote_cancelled(ctx, &poll.row.community_id)?;
     }
     Ok(())

@@ -147,7 +147,7 @@ pub(super) fn check_convener(
     };
     let is_renewal = PollPurpose::of_election(&poll.items) == Some(PollPurpose::Renewal)
         && poll.items.iter().all(belongs_to_renewal);
-    if is_renewal || poll.revote_of.is_some() {
+    if is_renewal || poll.revote_of().is_some() {
         committee::check_may_convene_election(ctx, access, poll.origin.convener)
     } else {
         committee::check_may_convene(

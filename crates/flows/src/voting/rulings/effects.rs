@@ -4,7 +4,8 @@ use yepiao_assembly::course::Phase;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
 use yepiao_store::ids::PollId;
-use yepiao_store::voting::{objection, revote};
+use yepiao_store::voting::objection;
+use yepiao_store::voting::poll_origin::{self, Purpose};
 
 use crate::accounts::two_people::TwoPeople;
 use crate::voting::polls::signed_result::{ItemTotals, SignedResult, Tie};
@@ -142,7 +143,7 @@ fn cancel_outdated_second_rounds(
 
     let mut outdated = Vec::new();
     if find_seat_tie(before) != find_seat_tie(after) {
-        outdated.extend(revote::list(ctx.conn, &poll.row.id)?);
+        outdated.extend(poll_origin::list_sequels(ctx.conn, &poll.row.id, Purpose::Revote)?);
     }
     if before.items.iter().map(list_leaders).ne(after.items.iter().map(list_leaders)) {
         outdated.extend(poll.run_off.as_ref().map(|run_off| run_off.id.clone()));
@@ -167,7 +168,7 @@ fn cancel_outdated_repeats(
         if is_newly_decided && let Some(id) = repeat::find_repeat_of_item(ctx, poll, position)? {
             // A counted repeat cannot be cancelled, so it needs the link to get its warning.
             let mut later = polls::lock_as_system(ctx, &id)?;
-            repeat::link(ctx, &mut later, &poll.row.id)?;
+            polls::link(ctx, &mut later, &poll.row.id, Purpose::Repeat)?;
             cancel_unless_counted(ctx, &id, people, REPEAT_REASON)?;
         }
     }

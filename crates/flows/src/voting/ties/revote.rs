@@ -10,7 +10,7 @@ use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
 use yepiao_election::rules::TieRule;
 use yepiao_election::ruling::Remedy;
 use yepiao_store::ids::PollId;
-use yepiao_store::voting::revote as revotes;
+use yepiao_store::voting::poll_origin::{self, Purpose};
 
 use crate::voting::counting::Version;
 use crate::voting::polls::signed_result::{SignedResult, Tie};
@@ -28,7 +28,7 @@ fn find_seat_tie(result: SignedResult) -> Option<Tie> {
 /// Whether the poll is a re-vote on a tie that a recount or an annulment has since changed or
 /// removed.
 pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    let Some(first_round) = &poll.revote_of else { return Ok(false) };
+    let Some(first_round) = poll.revote_of() else { return Ok(false) };
     let Some(tie) = find_seat_tie(counting::certified_result(ctx, first_round)?.result) else {
         return Ok(true);
     };
@@ -48,7 +48,7 @@ pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<b
 /// Lists the re-votes on the poll's current tie.
 fn list_revotes(ctx: &mut Context<'_>, tied_poll: &PollId) -> Result<Vec<Poll>> {
     let mut current = Vec::new();
-    for id in revotes::list(ctx.conn, tied_poll)? {
+    for id in poll_origin::list_sequels(ctx.conn, tied_poll, Purpose::Revote)? {
         let revote = polls::load_as_system(ctx, &id)?;
         if !is_outdated_revote(ctx, &revote)? {
             current.push(revote);

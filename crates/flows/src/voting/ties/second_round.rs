@@ -10,7 +10,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::{ItemMeaning, PollMeaning};
 use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::poll::{self, Poll as Row};
-use yepiao_store::voting::revote as revotes;
+use yepiao_store::voting::poll_origin::Purpose;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
@@ -63,12 +63,7 @@ impl SecondRound {
         };
         poll::add(ctx.conn, &row)?;
 
-        polls::copy_agenda(
-            ctx,
-            first_round,
-            &row.id,
-            (self == Self::RunOff).then(|| first_id.clone()),
-        )?;
+        polls::copy_agenda(ctx, first_round, &row.id)?;
         let convener = match (self, first_round.origin.convener) {
             // The group is dissolved once its committee is formed. A re-vote only completes that.
             (Self::RunOff, Convener::PreparatoryGroup) => {
@@ -78,15 +73,14 @@ impl SecondRound {
         };
         polls::record_origin(ctx, first_round, &row.id, convener)?;
         polls::copy_contact(ctx, first_id, &row.id)?;
-        let link = match self {
-            Self::Revote => {
-                revotes::add(ctx.conn, &row.id, first_id)?;
-                "revote_of"
-            }
-            Self::RunOff => "follows",
-        };
 
-        let poll = polls::lock_as_system(ctx, &row.id)?;
+        let (purpose, link) = match self {
+            Self::Revote => (Purpose::Revote, "revote_of"),
+            Self::RunOff => (Purpose::RunOff, "follows"),
+        };
+        let mut poll = polls::lock_as_system(ctx, &row.id)?;
+        polls::link(ctx, &mut poll, first_id, purpose)?;
+
         let details =
             [("rules", poll.rules.digest().to_string().into()), (link, first_id.as_str().into())];
         audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;

@@ -494,8 +494,8 @@ impl From<&polls::Poll> for PollSummary {
             community: row.community_id.to_string(),
             title: row.title.clone(),
             text: row.text.clone(),
-            revote_of: poll.revote_of.clone().map(String::from),
-            follows: poll.follows.clone().map(String::from),
+            revote_of: poll.revote_of().cloned().map(String::from),
+            follows: poll.run_off_of().cloned().map(String::from),
             run_off: poll
                 .run_off
                 .as_ref()
