@@ -4,9 +4,9 @@ ALTER TABLE poll_origins ADD COLUMN purpose TEXT CHECK (purpose IN ('revote', 'r
 UPDATE poll_origins SET purpose = 'repeat' WHERE follows IS NOT NULL;
 
 INSERT INTO poll_origins (poll_id, convener)
-SELECT id, 'preparatory_group' FROM polls
-WHERE id NOT IN (SELECT poll_id FROM poll_origins)
-    AND id IN (SELECT poll_id FROM revotes UNION SELECT poll_id FROM poll_agendas WHERE follows IS NOT NULL);
+SELECT poll_id, 'preparatory_group'
+FROM (SELECT poll_id FROM revotes UNION SELECT poll_id FROM poll_agendas WHERE follows IS NOT NULL) AS second_rounds
+WHERE poll_id NOT IN (SELECT poll_id FROM poll_origins);
 
 UPDATE poll_origins
 SET purpose = 'revote', follows = (SELECT tied_poll_id FROM revotes WHERE revotes.poll_id = poll_origins.poll_id)

@@ -1,4 +1,4 @@
-//! Tests of how the migrations classify board entries and retention holds from version 0.3.0.
+//! Tests of how the migrations convert board entries, retention holds and poll links from version 0.3.0.
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
@@ -71,4 +71,19 @@ fn migration_marks_a_supervisor_hold_only_if_placed_from_outside_the_committee()
 
     let query = "SELECT group_concat(id) FROM erasure_holds WHERE by_supervisor";
     assert_eq!(upgrade(&[memberships.concat(), holds.concat()].concat(), query), "a");
+}
+
+#[test]
+fn migration_keeps_the_links_of_revotes_and_run_offs() {
+    let rows = "INSERT INTO revotes (poll_id, tied_poll_id) VALUES ('b', 'a'), ('c', 'a');
+        INSERT INTO poll_agendas (poll_id, extent, annexes, follows) VALUES ('d', '[]', '[]', 'a'), ('e', '[]', '[]', NULL);
+        INSERT INTO poll_origins (poll_id, convener) VALUES ('c', 'renewal_group');";
+    let query =
+        "SELECT group_concat(poll_id || ' ' || convener || ' ' || purpose || ' ' || follows, ', ')
+        FROM (SELECT * FROM poll_origins ORDER BY poll_id)";
+
+    assert_eq!(
+        upgrade(rows, query),
+        "b preparatory_group revote a, c renewal_group revote a, d preparatory_group run_off a"
+    );
 }

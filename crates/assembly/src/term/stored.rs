@@ -78,8 +78,10 @@ impl OldTerm {
             event.kind.is_departure() || self.members.iter().any(is_seated)
         });
 
-        term.facts = self.list_opening().into_iter().map(|fact| Dated::new(fact, None)).collect();
-        append_in_working_order(term, self.list_history(term.starts_on));
+        let annulments = self.list_annulments(term.starts_on);
+        let opening = self.list_opening(&annulments);
+        term.facts = opening.into_iter().map(|fact| Dated::new(fact, None)).collect();
+        append_in_working_order(term, self.list_history(annulments));
 
         // The departure that made room for an undone seat may be gone, so it brings its own.
         for OldMember { id, name, seated_on, left_on, .. } in self.undone_seats {
@@ -103,7 +105,22 @@ impl OldTerm {
         self.events.iter().any(|old| old.event.member == member.id && is_wanted(&old.event))
     }
 
-    fn list_opening(&self) -> Vec<Fact> {
+    /// The annulled by-elections, each with the day on which its members left. If none did, that
+    /// day was not stored, and is put after all events.
+    fn list_annulments(&self, starts_on: Date) -> BTreeMap<String, Date> {
+        let days = self.events.iter().map(|old| old.posted_on.unwrap_or(old.event.day));
+        let last_day = days.fold(starts_on, Date::max);
+        let enlargements = self.added_seats.iter().filter(|added| added.is_annulled);
+
+        let unseated = self
+            .members
+            .iter()
+            .filter(|old| !self.has_event(old, |event| event.kind.is_departure()))
+            .filter_map(|old| Some((old.candidacy.as_ref()?.poll.clone(), old.left_on?)));
+        enlargements.map(|added| (added.poll.clone(), last_day)).chain(unseated).collect()
+    }
+
+    fn list_opening(&self, annulments: &BTreeMap<String, Date>) -> Vec<Fact> {
         let added = self.added_seats.iter().filter(|added| !added.is_annulled);
         let count = added.map(|added| added.count).fold(self.seats, u16::saturating_sub);
 
@@ -113,6 +130,8 @@ impl OldTerm {
             let poll = old.candidacy.as_ref().map(|candidacy| candidacy.poll.clone());
             // Somebody who was entered as a by-election's winner has no place without that event.
             if poll.is_some() || !self.has_event(old, |event| event.kind == EventKind::Elected) {
+                // Undoing a departure could bring back the winner of an annulled by-election.
+                let poll = poll.filter(|id| old.left_on.is_some() || !annulments.contains_key(id));
                 facts.push(Fact::Listed { poll, members: members.clone(), ranks_first: false });
             }
             if old.seated_on.is_some() && !self.has_event(old, |event| !event.kind.is_departure()) {
@@ -122,18 +141,16 @@ impl OldTerm {
         facts
     }
 
-    fn list_history(&self, starts_on: Date) -> Vec<Dated> {
+    fn list_history(&self, annulments: BTreeMap<String, Date>) -> Vec<Dated> {
         // Each fact is sorted by the index of an event, and then before, with or after that event.
         let mut history = Vec::new();
         let end = self.events.len();
         let is_of = |old: &OldEvent, poll: &String| old.event.poll.as_ref() == Some(poll);
-        let mut annulments = BTreeMap::new();
 
-        for OldSeats { poll, count, is_annulled } in &self.added_seats {
+        for OldSeats { poll, count, .. } in &self.added_seats {
             let index = self.events.iter().position(|old| is_of(old, poll)).unwrap_or(end);
             let fact = Fact::SeatsAdded { poll: Some(poll.clone()), count: *count };
             history.push(((index, 0), Dated::new(fact, None)));
-            annulments.extend(is_annulled.then_some((poll, starts_on)));
         }
         for (index, OldEvent { event, posted_on }) in self.events.iter().enumerate() {
             let fact = Fact::Changed(event.clone());
@@ -144,16 +161,8 @@ impl OldTerm {
             let fact = Fact::TieEnded { poll: poll.clone(), notice: Some(notice.clone()) };
             history.push((index.map_or((0, -1), |index| (index, 2)), Dated::new(fact, None)));
         }
-
-        for old in &self.members {
-            if !self.has_event(old, |event| event.kind.is_departure()) {
-                let poll = old.candidacy.as_ref().map(|candidacy| &candidacy.poll);
-                annulments.extend(poll.zip(old.left_on));
-            }
-        }
         for (poll, day) in annulments {
-            let fact = Fact::Annulled { poll: poll.clone(), day };
-            history.push(((end, 1), Dated::new(fact, Some(day))));
+            history.push(((end, 1), Dated::new(Fact::Annulled { poll, day }, Some(day))));
         }
         if let Some(OldSeats { poll, count, .. }) = &self.tied_seats {
             let fact = Fact::Tied { poll: poll.clone(), seats: *count };

@@ -357,6 +357,21 @@ fn a_stored_annulment_of_an_enlargement_can_be_revoked() {
 }
 
 #[test]
+fn a_stored_annulment_removes_nobody_whom_it_had_not_removed() {
+    let elected = old_event("elected", "x", 5, Some("q"));
+    let added = json!([{ "poll": "q", "count": 1, "is_annulled": true }]);
+
+    // The resignation of `x` was undone after the annulment.
+    let fields = json!({ "events": [elected], "added_seats": [{ "poll": "q", "count": 0, "is_annulled": true }] });
+    open_old_term(&[old_member("x", "q", 5, 0)], &fields);
+
+    let fields =
+        json!({ "events": [elected, old_event("resigned", "x", 9, None)], "added_seats": added });
+    let term = open_old_term(&[old_member("x", "q", 5, 9)], &fields);
+    assert_eq!([4, 5, 9].map(|day| term.deciding_on(date(2027, 6, day)).len()), [2, 3, 2]);
+}
+
+#[test]
 fn stored_events_can_be_undone_and_undone_seats_still_count_at_past_meetings() {
     let fields = json!({
         "events": [old_event("resigned", "c", 20, None)],
