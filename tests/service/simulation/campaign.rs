@@ -52,11 +52,15 @@ impl Campaign {
     pub(super) fn run(&self, label: &str, mut plan: Plan, engine: Engine) {
         let trial = try_plan(&plan, engine);
         self.coverage.lock().unwrap().add(&trial.calls, &trial.happened);
+        if let Some(history) = &trial.history {
+            history.save(label, &plan, trial.verdict.as_ref().err());
+        }
         let Err(mut failure) = trial.verdict else { return self.say(&format!("{label}: ok")) };
 
         // Shrinking costs an election for each line, so only the first of a group gets it.
         let group_size = self.add_failure(failure.headline(), label);
-        if group_size == 1 && read_option("YEPIAO_SHRINK").as_deref() != Some("0") {
+        let may_shrink = read_option("YEPIAO_SHRINK").as_deref() != Some("0");
+        if group_size == 1 && may_shrink && trial.history.is_none() {
             (plan, failure) = shrink(plan, failure, engine);
         }
 

@@ -88,6 +88,10 @@ pub(crate) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
+pub(crate) fn number(value: &Value) -> usize {
+    value.as_u64().unwrap_or_default().try_into().unwrap()
+}
+
 pub(crate) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }

@@ -14,8 +14,6 @@ pub(super) struct Ledger {
     pub(super) reported: BTreeSet<usize>,
     /// Whether a file with a real change was imported after the roll was published.
     pub(super) has_new_file: bool,
-    /// The number of the ruling that records the court's order.
-    pub(super) order: Option<u64>,
     /// The accounts whose roles were removed.
     pub(super) dismissed: BTreeSet<String>,
     /// The registrations that enrol a phone, oldest first.
@@ -55,7 +53,7 @@ pub(super) enum Photo {
 
 #[derive(Clone, Default)]
 pub(super) struct PollLedger {
-    /// Whether staff cancelled this re-vote because no candidate was left.
+    /// Whether staff cancelled this poll because it could not go on.
     pub(super) is_abandoned: bool,
     pub(super) id: String,
     /// The id of the published version of the roll.
@@ -76,6 +74,8 @@ pub(super) struct PollLedger {
     /// Whether the totals that were entered last differ from the ballots.
     pub(super) is_miscounted: bool,
     pub(super) objections: BTreeMap<u64, Grievance>,
+    /// The number of the ruling that records the court's order.
+    pub(super) order: Option<u64>,
     /// The account that proposed each ruling.
     pub(super) proposers: BTreeMap<u64, String>,
     /// The steps for two people that one person took alone.

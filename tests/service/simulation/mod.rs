@@ -13,6 +13,7 @@
 //! | `YEPIAO_PLAN` | Runs this plan, file or folder instead. |
 //! | `YEPIAO_POSTGRES_EVERY=10` | Runs every tenth seed on PostgreSQL. 0 is none, and 1 is all. |
 //! | `YEPIAO_SHRINK=0` | Prints failed plans without shrinking them. |
+//! | `YEPIAO_HISTORY=FOLDER` | Writes the [`history`] of each committee, and shrinks no plan. |
 //! | `YEPIAO_TRACE=1` | Prints every task and request. |
 
 mod campaign;
@@ -22,6 +23,7 @@ mod disturbances;
 mod draw;
 mod errands;
 mod failure;
+mod history;
 mod invariants;
 mod ledger;
 mod machine;

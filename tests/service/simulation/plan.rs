@@ -12,7 +12,7 @@
 //!
 //! `marks` has a word for each flat from 101 onwards. Its digits are the candidates for whom the
 //! owner votes. `0` is a blank ballot, and `-` is an owner who does not vote. A line that begins
-//! with `later` waits for the second poll.
+//! with `later` waits for the second poll, and one with `later later` for the third.
 
 use std::fmt::{self, Display};
 
@@ -30,6 +30,7 @@ named_enum! { Oversight { Nobody = "unsupervised", Supervisor = "supervised", } 
 named_enum! { Reserve { Nobody = "no-alternates", Alternates = "alternates", } }
 named_enum! { SecondItem { Proposal = "proposal", Choice = "choice", } }
 
+named_enum! { Ownership { Sole = "sole-owners", Shared = "co-owners", } }
 named_enum! { Ballot { Secret = "secret", Signed = "signed", } }
 named_enum! { Size { Five = "five-seats", Seven = "seven-seats", } }
 
@@ -55,12 +56,14 @@ named_enum! {
 }
 
 named_enum! {
-    /// What becomes of a second poll, if one is needed.
+    /// What becomes of a further poll, if one is needed.
     Sequel {
         /// Staff only create its draft, which saves time.
         Drafted = "no-sequel",
         Attended = "attended-sequel",
         Deserted = "deserted-sequel",
+        /// Two candidates get the same votes for the last seat.
+        Tied = "tied-sequel",
     }
 }
 
@@ -73,12 +76,14 @@ pub(super) struct Setting {
     pub(super) rules: Rules,
     pub(super) oversight: Oversight,
     pub(super) occasion: Occasion,
-    pub(super) sequel: Sequel,
+    /// For the second, third and fourth poll.
+    pub(super) sequels: [Sequel; 3],
     pub(super) reserve: Reserve,
     pub(super) second_item: SecondItem,
     pub(super) ballot: Ballot,
     /// The size of a first committee.
     pub(super) size: Size,
+    pub(super) ownership: Ownership,
 }
 
 impl Setting {
@@ -92,6 +97,15 @@ impl Setting {
 
     pub(super) fn has_sms(self) -> bool {
         self.contact == Contact::Sms
+    }
+
+    pub(super) fn has_co_owners(self) -> bool {
+        self.ownership == Ownership::Shared
+    }
+
+    /// What becomes of the poll at this position, which is not the first.
+    pub(super) fn find_sequel(self, position: usize) -> Sequel {
+        self.sequels.get(position - 1).copied().unwrap_or(Sequel::Drafted)
     }
 
     pub(super) fn seats(self) -> usize {
@@ -112,7 +126,7 @@ impl Setting {
         let mut words = line.split(' ');
         let mut next = || words.next().expect("a setting has at least eight words");
 
-        Self {
+        let mut setting = Self {
             channel: Channel::parse(next()),
             host: Host::parse(next()),
             contact: Contact::parse(next()),
@@ -120,15 +134,21 @@ impl Setting {
             rules: Rules::parse(next()),
             oversight: Oversight::parse(next()),
             occasion: Occasion::parse(next()),
-            sequel: Sequel::parse(next()),
+            sequels: [Sequel::parse(next()), Sequel::Drafted, Sequel::Drafted],
             reserve: words.next().map_or(Reserve::Nobody, Reserve::parse),
             second_item: words.next().map_or(SecondItem::Proposal, SecondItem::parse),
             ballot: words.next().map_or(Ballot::Secret, Ballot::parse),
             size: words.next().map_or(Size::Five, Size::parse),
+            ownership: words.next().map_or(Ownership::Sole, Ownership::parse),
+        };
+
+        for (sequel, word) in setting.sequels[1..].iter_mut().zip(words) {
+            *sequel = Sequel::parse(word);
         }
+        setting
     }
 
-    fn list_words(self) -> [&'static str; 12] {
+    fn list_words(self) -> [&'static str; 15] {
         [
             self.channel.name(),
             self.host.name(),
@@ -137,11 +157,14 @@ impl Setting {
             self.rules.name(),
             self.oversight.name(),
             self.occasion.name(),
-            self.sequel.name(),
+            self.sequels[0].name(),
             self.reserve.name(),
             self.second_item.name(),
             self.ballot.name(),
             self.size.name(),
+            self.ownership.name(),
+            self.sequels[1].name(),
+            self.sequels[2].name(),
         ]
     }
 }
@@ -176,7 +199,9 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    fn parse(poll: usize, line: &str) -> Self {
+    fn parse(line: &str) -> Self {
+        let poll = line.matches("later ").count();
+        let line = line.trim_start_matches("later ");
         let (steps, action) = line.split_once(": ").expect("a colon follows the step");
         let mut steps = steps.trim_start_matches("before ").split(" until ").map(Step::parse);
         let (name, value) = action.split_once(' ').unwrap_or((action, "0"));
@@ -193,7 +218,7 @@ impl Entry {
 
 impl Display for Entry {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let prefix = if self.poll > 0 { "later " } else { "" };
+        let prefix = "later ".repeat(self.poll);
         write!(formatter, "{prefix}before {}", self.before.name())?;
         if let Some(until) = self.until {
             write!(formatter, " until {}", until.name())?;
@@ -229,8 +254,7 @@ impl Plan {
 
         for line in lines.filter(|line| !line.is_empty()) {
             match line.split_once(' ') {
-                Some(("before", rest)) => plan.entries.push(Entry::parse(0, rest)),
-                Some(("later", rest)) => plan.entries.push(Entry::parse(1, rest)),
+                Some(("before" | "later", _)) => plan.entries.push(Entry::parse(line)),
                 Some(("at", rest)) => plan.errands.push(parse_errand(rest)),
                 _ => panic!("`{line}` is neither a disturbance nor an errand"),
             }

@@ -8,10 +8,11 @@ use serde_json::Value;
 use super::client::{Actor, Client, Reply, Stage, fragment, text};
 use super::disturbances::{Backup, Disturbance, Quirk};
 use super::failure::Invariant;
+use super::history::History;
 use super::invariants::Verified;
 use super::ledger::{Ledger, PollLedger};
 use super::machine::{Engine, Machine};
-use super::plan::{Plan, Setting};
+use super::plan::{Entry, Plan, Setting};
 use super::staff::Trustee;
 use super::step::Step;
 use super::trace;
@@ -24,7 +25,7 @@ const MOST_TURNS: usize = 100;
 const MOST_WAITS: usize = 10;
 
 /// What has become of one of the plan's entries.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Progress {
     Waiting,
     /// It was refused, or the service showed that it was impossible.
@@ -59,12 +60,13 @@ pub(super) struct Run<'p> {
     pub(super) account_count: usize,
     /// The tasks and waits since the last disturbance or the start of the poll.
     pub(super) turns: usize,
+    pub(super) history: Option<History>,
     visited: BTreeSet<Stage>,
 }
 
 impl<'p> Run<'p> {
     pub(super) fn start(plan: &'p Plan, engine: Engine) -> Self {
-        let world = World::new();
+        let world = World::new(plan.setting.has_co_owners());
         let mut machine = Machine::new(plan.setting, engine);
         let client = Client::new(machine.start(world.now), world.now);
 
@@ -86,6 +88,7 @@ impl<'p> Run<'p> {
             checked_results: Vec::new(),
             account_count: 0,
             turns: 0,
+            history: None,
             visited: BTreeSet::new(),
         }
     }
@@ -108,6 +111,7 @@ impl<'p> Run<'p> {
             self.replace_lost_chair();
 
             let stage = self.read_stage();
+            self.note_committee(stage);
             self.check_dates(stage);
             self.check_views();
             self.enter(stage);
@@ -206,6 +210,19 @@ impl<'p> Run<'p> {
             let ending = entry.disturbance.ending.as_ref().expect("this disturbance has no end");
             (ending.act)(self, entry.value).map_or(Progress::Lasting, |()| Progress::Ended)
         };
+
+        if let Some(history) = &mut self.history {
+            history.note(format!("{entry} ({:?})", self.progress[position]));
+        }
+    }
+
+    pub(super) fn list_happened(&self) -> impl Iterator<Item = &Entry> {
+        let entries = self.plan.entries.iter().zip(&self.progress);
+
+        entries.filter_map(|(entry, progress)| match progress {
+            Progress::Waiting | Progress::Skipped | Progress::Impossible => None,
+            Progress::Begun | Progress::Ended | Progress::Lasting => Some(entry),
+        })
     }
 
     pub(super) fn is_interrupted(&self) -> bool {
@@ -214,6 +231,7 @@ impl<'p> Run<'p> {
 
     pub(super) fn read_stage(&self) -> Stage {
         let poll = self.read_public("");
+        let follows_order = self.ledger.polls[..self.focus].iter().any(|one| one.order.is_some());
 
         match text(&poll["state"]) {
             // A draft has no public page.
@@ -226,8 +244,8 @@ impl<'p> Run<'p> {
             "counted" => Stage::Counted,
             "published" => Stage::Published,
             "final" | "filed" => Stage::Final,
-            // A ruling on the first poll can take away the reason for a later one.
-            "cancelled" if self.focus > 0 && self.ledger.order.is_some() => Stage::Final,
+            // A ruling on an earlier poll can take away the reason for a later one.
+            "cancelled" if follows_order => Stage::Final,
             "cancelled" if self.entered().is_abandoned => Stage::Final,
             _ => Invariant::StaffCanFinish.fail("a lawful vote was cancelled", &poll["cancelled"]),
         }

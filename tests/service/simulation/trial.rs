@@ -3,6 +3,7 @@
 use super::client::Call;
 use super::disturbances::Nature;
 use super::failure::{Failure, catch};
+use super::history::History;
 use super::invariants::Outcome;
 use super::machine::Engine;
 use super::plan::Plan;
@@ -13,25 +14,22 @@ pub(super) struct Trial {
     pub(super) calls: Vec<Call>,
     /// The names of the disturbances that really happened.
     pub(super) happened: Vec<&'static str>,
+    pub(super) history: Option<History>,
 }
 
 pub(super) fn try_plan(plan: &Plan, engine: Engine) -> Trial {
     let mut run = Run::start(plan, engine);
+    run.history = History::begin_if_wanted();
     let verdict = catch(|| {
         let outcome = finish(&mut run);
         if let Some(flawless) = remove_corrected_slips(&run) {
-            outcome.check_against_flawless(|| finish(&mut Run::start(&flawless, engine)));
+            outcome.check_against_flawless(&finish(&mut Run::start(&flawless, engine)));
         }
         outcome
     });
 
-    let entries = plan.entries.iter().zip(&run.progress);
-    let happened = entries
-        .filter(|(_, progress)| {
-            !matches!(progress, Progress::Waiting | Progress::Skipped | Progress::Impossible)
-        })
-        .map(|(entry, _)| entry.disturbance.name);
-    Trial { verdict, calls: run.client.calls.take(), happened: happened.collect() }
+    let happened = run.list_happened().map(|entry| entry.disturbance.name).collect();
+    Trial { verdict, calls: run.client.calls.take(), happened, history: run.history }
 }
 
 fn finish(run: &mut Run<'_>) -> Outcome {

@@ -9,6 +9,21 @@ use super::staff::TEAM;
 use super::world::round::{BOXES, Envelope, Marks, Question, Signature};
 use super::world::{BYSTANDER, FIRST_ROOM, Person, Room};
 
+/// Two groups of flats that have the same total area.
+const CAMPS: [[Room; 4]; 2] = [[101, 104, 105, 108], [102, 103, 106, 107]];
+
+/// The candidates, counted from 1, whom an owner marks so that two of them tie for the last seat.
+/// If that is the only seat, neither gets a majority.
+pub(super) fn mark_for_tie(room: Room, seats: usize) -> Vec<usize> {
+    let left_out = match CAMPS.iter().position(|camp| camp.contains(&room)) {
+        Some(camp) => seats + camp,
+        None if seats > 1 => 1 + room % (seats - 1),
+        None => return Vec::new(),
+    };
+
+    (1..=seats + 1).filter(|number| *number != left_out).collect()
+}
+
 impl Run<'_> {
     /// Returns the candidates on the ballot and the number of seats.
     fn describe_race(&self) -> (&[Person], usize) {
@@ -23,9 +38,16 @@ impl Run<'_> {
         let (candidates, seats) = self.describe_race();
 
         if self.focus > 0 {
-            let is_attended = self.setting.sequel == Sequel::Attended;
-            let takes_part = room != BYSTANDER && (is_attended || room < FIRST_ROOM + 3);
-            let candidates = candidates.iter().take(seats).copied().collect();
+            let sequel = self.setting.find_sequel(self.focus);
+            let takes_part =
+                room != BYSTANDER && (sequel != Sequel::Deserted || room < FIRST_ROOM + 3);
+            let numbers = if sequel == Sequel::Tied {
+                mark_for_tie(room, seats)
+            } else {
+                (1..=seats).collect()
+            };
+            let chosen = numbers.iter().filter_map(|number| candidates.get(number - 1));
+            let candidates = chosen.copied().collect();
             return takes_part.then_some(Marks { candidates, is_in_favour: true, offer: Some(0) });
         }
 

@@ -9,6 +9,7 @@ use crate::simulation::plan::Setting;
 use crate::simulation::run::Run;
 use crate::simulation::staff::TEAM;
 use crate::simulation::step::Step;
+use crate::simulation::world::round::{Motive, Round};
 use crate::simulation::world::{Grievance, News};
 
 const AT_THE_COUNT: &[Span] = &[Step::Totals..=Step::Totals];
@@ -42,7 +43,8 @@ pub(super) const ALL: &[Disturbance] = &[
     )
     .only_if(Setting::has_paper),
     Disturbance::new("second-thoughts", Trouble, &[OBJECTION_PERIOD], revoke_own_ruling),
-    Disturbance::new("order", Trouble, &[AFTER_THE_COUNT, Step::Rest..=Step::Rest], issue_order)
+    // The value is the position of the poll whose election is annulled.
+    Disturbance::new("order", Slip, &[AFTER_THE_COUNT, Step::Rest..=Step::Rest], issue_order)
         .may_end_within(AFTER_THE_COUNT, overturn_order),
 ];
 
@@ -75,16 +77,25 @@ fn revoke_own_ruling(run: &mut Run<'_>, _: usize) -> Option<()> {
     run.propose(&TEAM, json!({ "kind": "revoke", "revokes": ruling["number"] })).map(drop)
 }
 
-fn issue_order(run: &mut Run<'_>, _: usize) -> Option<()> {
+fn issue_order(run: &mut Run<'_>, poll: usize) -> Option<()> {
+    run.ledger.polls.get(poll)?;
+
     // Nobody goes to court over an election that has no winners.
     let has_winners =
-        run.in_poll(0, |run| !run.list_seated(&run.read_public("/result")).is_empty());
-    let is_first = !run.world.news.contains(&News::Order);
+        run.in_poll(poll, |run| !run.list_seated(&run.read_public("/result")).is_empty());
+    let is_first = !run.world.news.contains(&News::Order(poll));
 
-    (has_winners && is_first).then(|| run.world.news.push(News::Order))
+    (has_winners && is_first).then(|| run.world.news.push(News::Order(poll)))
 }
 
-/// An appeal is pointless once the owners have elected a whole new committee.
-fn overturn_order(run: &mut Run<'_>, _: usize) -> Option<()> {
-    (!run.is_repeated()).then(|| run.world.news.push(News::Appeal))
+/// An appeal is pointless once the owners have voted on the same seats again.
+fn overturn_order(run: &mut Run<'_>, poll: usize) -> Option<()> {
+    let rounds = &run.world.rounds;
+    let is_repeat = |later: &Round| {
+        let fills_seats = later.is_election() && !matches!(later.motive, Motive::Tie(_));
+        later.elects_whole_committee() || (fills_seats && !rounds[poll].elects_whole_committee())
+    };
+    let is_repeated = rounds[poll + 1..].iter().any(is_repeat);
+
+    (!is_repeated).then(|| run.world.news.push(News::Appeal(poll)))
 }

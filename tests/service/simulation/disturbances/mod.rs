@@ -8,6 +8,7 @@ mod insider;
 mod owners;
 mod procedure;
 mod registrations;
+mod seats;
 mod staff;
 
 use std::ops::RangeInclusive;
@@ -21,10 +22,11 @@ use super::world::Room;
 
 /// Takes the entry's value. Returns `None` if it was refused or physically impossible.
 type Act = fn(&mut Run<'_>, usize) -> Option<()>;
-type Span = RangeInclusive<Step>;
+pub(super) type Span = RangeInclusive<Step>;
 
 const ANY_TIME: &[Span] = &[Step::PublishRoll..=Step::VoteAgain];
 const VOTING: &[Span] = &[Step::EarlyVotes..=Step::Close];
+pub(super) const IN_OFFICE: Span = Step::TakeOffice..=Step::Rest;
 /// The flats of everybody who may vote.
 const ROOMS: &[Room] = &[101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111];
 
@@ -85,6 +87,7 @@ impl Disturbance {
 pub(super) fn all() -> impl Iterator<Item = &'static Disturbance> {
     [
         owners::ALL,
+        seats::ALL,
         registrations::ALL,
         ballots::ALL,
         staff::ALL,
@@ -134,6 +137,10 @@ pub(super) enum Quirk {
     Lenient,
     /// The team annuls a doubtful result.
     Strict,
+    /// The roll has a stranger in place of this flat's owner.
+    Mistyped(Room),
+    /// The chair leaves a tie alone until another poll has been held.
+    TiePostponed,
 }
 
 impl Run<'_> {

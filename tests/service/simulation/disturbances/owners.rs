@@ -1,19 +1,30 @@
 //! Flats change hands, the roll turns out to be wrong, and people drop out.
 
 use super::Nature::{Ordinary, Slip, Trouble};
-use super::{ANY_TIME, Disturbance, ROOMS, Span};
+use super::{ANY_TIME, Disturbance, IN_OFFICE, Quirk, ROOMS, Span};
+use crate::simulation::plan::Setting;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
-use crate::simulation::world::{Flat, News, Person, Room};
+use crate::simulation::world::round::Motive;
+use crate::simulation::world::{Flat, News, Person, Room, SHARED_FLATS};
 
 const PREPARATION: Span = Step::PublishRoll..=Step::Announce;
 const MOSTLY_EARLY: &[Span] = &[PREPARATION, Step::PublishRoll..=Step::VoteAgain];
-const IN_OFFICE: Span = Step::TakeOffice..=Step::Rest;
 
 pub(super) const ALL: &[Disturbance] = &[
     Disturbance::new("sale", Ordinary, MOSTLY_EARLY, sell_to_newcomer).with_values(ROOMS),
     Disturbance::new("sale-to-neighbour", Ordinary, ANY_TIME, sell_to_neighbour).with_values(ROOMS),
     Disturbance::new("sale-in-new-file", Ordinary, ANY_TIME, sell_and_send_file).with_values(ROOMS),
+    Disturbance::new("sale-to-co-owner", Ordinary, &[IN_OFFICE], |run, room| {
+        leave_flat_to(run, room, run.world.flats[&room].co_owner?)
+    })
+    .with_values(&SHARED_FLATS)
+    .only_if(Setting::has_co_owners),
+    Disturbance::new("co-owner-bought-out", Ordinary, &[IN_OFFICE], |run, room| {
+        leave_flat_to(run, room, run.world.owner_of(room))
+    })
+    .with_values(&SHARED_FLATS)
+    .only_if(Setting::has_co_owners),
     Disturbance::new("misspelt-name", Ordinary, &[Step::PublishRoll..=Step::Close], respell)
         .with_values(ROOMS),
     Disturbance::new("omitted-flats", Trouble, &[Step::PublishRoll..=Step::Close], discover_flats)
@@ -26,11 +37,9 @@ pub(super) const ALL: &[Disturbance] = &[
         enter_stranger,
     )
     .with_values(ROOMS)
-    .ends(|run, room| run.enter_owner(room, run.world.owner_of(room))),
+    .ends(correct_owner),
     Disturbance::new("withdrawal", Ordinary, &[Step::Review..=Step::Close], withdraw)
         .with_values(&[102, 105, 106, 106]),
-    Disturbance::new("resignation", Ordinary, &[IN_OFFICE], resign)
-        .with_values(&[101, 102, 103, 105]),
 ];
 
 /// A flat whose registration the property company has not heard of is left alone, because nobody
@@ -38,7 +47,7 @@ pub(super) const ALL: &[Disturbance] = &[
 fn find_filed_owner(run: &Run<'_>, room: Room) -> Option<Person> {
     let flat = &run.world.flats[&room];
 
-    flat.filed_owner.filter(|owner| *owner == flat.owner)
+    (flat.filed_owners == flat.list_owners()).then_some(flat.owner)
 }
 
 fn sell(run: &mut Run<'_>, room: Room, buyer: Person, news: News) -> Option<()> {
@@ -50,8 +59,9 @@ fn sell(run: &mut Run<'_>, room: Room, buyer: Person, news: News) -> Option<()> 
 
     let flat = run.world.flats.get_mut(&room)?;
     flat.owner = buyer;
+    flat.co_owner = None;
     if news != News::Registration(room) {
-        flat.filed_owner = Some(buyer);
+        flat.filed_owners = vec![buyer];
     }
 
     run.world.news.push(news);
@@ -89,6 +99,17 @@ fn sell_and_send_file(run: &mut Run<'_>, room: Room) -> Option<()> {
     sell(run, room, buyer, News::NewFile)
 }
 
+/// One of a couple takes over the other's share.
+fn leave_flat_to(run: &mut Run<'_>, room: Room, keeper: Person) -> Option<()> {
+    let flat = run.world.flats.get_mut(&room)?;
+    flat.co_owner.take()?;
+    flat.owner = keeper;
+    flat.filed_owners = vec![keeper];
+
+    run.world.news.push(News::Deed(room));
+    Some(())
+}
+
 fn respell(run: &mut Run<'_>, room: Room) -> Option<()> {
     let owner = find_filed_owner(run, room)?;
     run.world.respell(owner);
@@ -104,7 +125,7 @@ fn discover_flats(run: &mut Run<'_>, count: usize) -> Option<()> {
     for _ in 0..count {
         let room = run.world.flats.keys().last()? + 1;
         let owner = run.world.add_person();
-        run.world.flats.insert(room, Flat { area: AREA, owner, filed_owner: None });
+        run.world.flats.insert(room, Flat { filed_owners: Vec::new(), ..Flat::new(AREA, owner) });
         run.world.news.push(News::Registration(room));
 
         if run.round().announced_at.is_some() {
@@ -115,8 +136,20 @@ fn discover_flats(run: &mut Run<'_>, count: usize) -> Option<()> {
 }
 
 fn enter_stranger(run: &mut Run<'_>, room: Room) -> Option<()> {
-    let stranger = run.world.add_person();
-    run.enter_owner(room, stranger)
+    let mut owners = run.world.flats[&room].list_owners();
+    owners[0] = run.world.add_person();
+    run.enter_owners(room, &owners)?;
+
+    run.adopt(Quirk::Mistyped(room));
+    Some(())
+}
+
+/// Once a by-election has been called for the owner's seat, the correction cannot undo everything.
+fn correct_owner(run: &mut Run<'_>, room: Room) -> Option<()> {
+    run.abandon(Quirk::Mistyped(room));
+    run.enter_deed(room)?;
+
+    run.world.rounds.iter().all(|round| round.motive != Motive::Typo(room)).then_some(())
 }
 
 fn withdraw(run: &mut Run<'_>, room: Room) -> Option<()> {
@@ -129,10 +162,4 @@ fn withdraw(run: &mut Run<'_>, room: Room) -> Option<()> {
     run.world.news.push(News::Withdrawal(person));
     note_dropout(run, person);
     Some(())
-}
-
-fn resign(run: &mut Run<'_>, room: Room) -> Option<()> {
-    let person = run.world.owner_of(room);
-
-    run.list_sitting().contains(&person).then(|| run.world.news.push(News::Resignation(person)))
 }

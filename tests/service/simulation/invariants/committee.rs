@@ -5,13 +5,23 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::is_annulled;
-use crate::simulation::client::{Actor, items, text};
+use crate::simulation::client::{Actor, items, number, text};
 use crate::simulation::failure::Invariant::{ResultIsTrue, StaffCanFinish, ViewsAgree};
-use crate::simulation::plan::Occasion;
 use crate::simulation::run::Run;
 use crate::simulation::world::law::{Decision, SMALLEST_COMMITTEE, needs_new_election};
-use crate::simulation::world::round::Question;
+use crate::simulation::world::round::{Motive, Question, Round};
 use crate::simulation::world::{BYSTANDER, News, Person};
+
+/// What the owners decided in an election that still counts.
+struct Election {
+    position: usize,
+    /// The seats on the ballot.
+    seats: usize,
+    seated: BTreeSet<Person>,
+    alternates: Vec<Person>,
+    /// The seats that the count left tied, and no lot has filled.
+    tied_seats: usize,
+}
 
 impl Run<'_> {
     /// The people who won a seat by their votes, unless the election was annulled.
@@ -55,70 +65,193 @@ impl Run<'_> {
         ranking
     }
 
-    fn find_second_election(&self) -> Option<&Question> {
-        let question = self.world.rounds.get(1)?.questions.first();
+    /// Returns `None` unless the poll has winners or a tie, and is not annulled.
+    fn read_election(&self) -> Option<Election> {
+        let Question::Election { seats, .. } = *self.round().questions.first()? else {
+            return None;
+        };
+        let result = self.read_public("/result");
+        let item = &result["certified"]["items"][0];
+        if is_annulled(&result, 0) || !matches!(self.read_decision(item), Decision::Elected { .. })
+        {
+            return None;
+        }
 
-        question.filter(|question| matches!(question, Question::Election { .. }))
+        let seated = self.list_seated(&result);
+        let drawn = seated.len() - self.list_winners(&result).len();
+        let ties = items(&item["readings"]["by_rule"]["ties"]).iter();
+        let tied_seats = ties.map(|tie| number(&tie["seats"])).sum::<usize>() - drawn;
+        let alternates = self.list_alternates(&result);
+        Some(Election { position: self.focus, seats, seated, alternates, tied_seats })
     }
 
-    /// Whether a second poll has taken the place of the first, instead of adding to it.
-    pub(crate) fn is_repeated(&self) -> bool {
-        self.find_second_election().is_some_and(|question| {
-            self.setting.occasion != Occasion::First
-                || matches!(question, Question::Election { is_whole: true, .. })
-        })
+    /// Lists the elections on which the committee rests. A re-vote falls with the poll that it
+    /// completes, and a by-election with the committee.
+    fn list_elections(&mut self, whole: Option<usize>) -> Vec<Election> {
+        let mut elections: Vec<Election> = Vec::new();
+
+        for position in whole.unwrap_or(0)..self.ledger.polls.len() {
+            let basis = match self.world.rounds[position].motive {
+                Motive::Tie(tied) => Some(tied),
+                _ => whole.filter(|whole| *whole != position),
+            };
+            if basis.is_none_or(|basis| elections.iter().any(|one| one.position == basis)) {
+                elections.extend(self.in_poll(position, |run| run.read_election()));
+            }
+        }
+        elections
+    }
+
+    fn read_result(&mut self, position: usize) -> Value {
+        self.in_poll(position, |run| run.read_public("/result"))
     }
 
     pub(super) fn check_committee(&mut self) {
-        let first = self.in_poll(0, |run| run.read_public("/result"));
-        if self.setting.occasion == Occasion::First && is_annulled(&first, 0) && !self.is_repeated()
-        {
-            return self.check_annulled_committee();
+        let whole = self.world.rounds.iter().rposition(Round::elects_whole_committee);
+        if let Some(whole) = whole {
+            if is_annulled(&self.read_result(whole), 0) {
+                return self.check_annulled_committee(whole);
+            }
+            // Only the annulment of a whole committee calls for a stand-in.
+            if self.world.news.contains(&News::Appeal(whole)) {
+                self.check_chairs();
+            }
         }
 
-        // Only the annulment of a whole committee calls for a stand-in.
-        if self.setting.occasion == Occasion::First && self.world.news.contains(&News::Appeal) {
-            self.check_chairs();
+        let elections = self.list_elections(whole);
+        let term = self.read_term();
+        if whole.is_some() && elections.is_empty() {
+            return self.check_nobody_sits("a committee sits without an election");
         }
 
-        let mut elected: BTreeSet<Person> = self.world.incumbents.iter().copied().collect();
-        for position in 0..self.ledger.polls.len() {
-            elected
-                .extend(self.in_poll(position, |run| run.list_seated(&run.read_public("/result"))));
-        }
+        self.check_members(&term, &elections);
+        self.check_size(&term, &elections);
+        self.check_tied_seats(&term, &elections);
+    }
 
-        // A tied seat is not vacant until its re-vote has failed.
-        let outlook = &self.read_term()["outlook"];
-        let seats = if outlook["tied_poll"].is_string() {
-            elected.len()
-        } else {
-            self.world.incumbents.len() + self.setting.seats()
-        };
+    fn check_nobody_sits(&self, symptom: &str) {
+        ResultIsTrue.compare(symptom, self.list_sitting(), BTreeSet::new());
+    }
 
-        let alternates = self.in_poll(0, |run| run.list_alternates(&first));
+    fn has_typo_cost_a_seat(&self) -> bool {
+        self.world.rounds.iter().any(|round| matches!(round.motive, Motive::Typo(_)))
+    }
+
+    fn check_members(&self, term: &Value, elections: &[Election]) {
+        let winners = elections.iter().flat_map(|election| &election.seated);
+        let elected: BTreeSet<Person> =
+            self.world.incumbents.iter().chain(winners).copied().collect();
+        let sitting = self.list_sitting();
+        let seats = number(&term["seats"]);
+        let reserved = Self::count_reserved_seats(term);
+
         let can_serve = |person: &Person| self.world.can_serve(*person);
         let mut serving: BTreeSet<Person> = elected.iter().copied().filter(can_serve).collect();
-        let sitting = self.list_sitting();
-        for alternate in alternates.into_iter().filter(can_serve) {
+
+        // The owners ranked the alternates of each election, but not those of different ones.
+        let (mut queue, mut rest) = (Vec::new(), Vec::new());
+        for election in elections {
+            let ranking: Vec<_> = election.alternates.iter().copied().filter(can_serve).collect();
+            let moved_up = ranking.iter().take_while(|one| sitting.contains(one)).count();
+            queue.extend_from_slice(&ranking[..moved_up]);
+            rest.extend_from_slice(&ranking[moved_up..]);
+        }
+        for alternate in queue.into_iter().chain(rest) {
+            let taken = serving.len() + reserved;
             // The alternate may have moved up before the committee fell apart.
-            let is_due = !needs_new_election(serving.len(), seats) || sitting.contains(&alternate);
-            if serving.len() < seats && is_due {
+            if taken < seats && (!needs_new_election(taken, seats) || sitting.contains(&alternate))
+            {
                 serving.insert(alternate);
             }
         }
-        ResultIsTrue.compare("the committee is wrong", &sitting, &serving);
+
+        // A member who was wrongly removed and her successor may have a claim to the same seat.
+        let is_contested = self.has_typo_cost_a_seat() && sitting.len() + reserved == seats;
+        if !(is_contested && sitting.is_subset(&serving)) {
+            ResultIsTrue.compare("the committee is wrong", &sitting, &serving);
+        }
 
         if (1..SMALLEST_COMMITTEE).contains(&elected.len().max(serving.len())) {
-            ViewsAgree.require(
-                outlook["has_too_few"] == true,
-                "a short committee looks complete",
-                outlook,
-            );
+            let outlook = &term["outlook"];
+            let is_shown = outlook["has_too_few"] == true;
+            ViewsAgree.require(is_shown, "a short committee looks complete", outlook);
         }
+    }
+
+    /// The committee has the seats that the owners voted for, in addition to the members they knew.
+    fn check_size(&mut self, term: &Value, elections: &[Election]) {
+        let sitting = self.list_sitting();
+        let (mut least, mut most) = (self.world.incumbents.len(), self.world.incumbents.len());
+        let mut may_be_even = false;
+
+        for election in elections {
+            let round = &self.world.rounds[election.position];
+            let is_typo = matches!(round.motive, Motive::Typo(_));
+            let planned = round.members.len() + usize::from(is_typo) + election.seats;
+
+            least = least.max(round.members.intersection(&sitting).count() + election.seats);
+            may_be_even |= planned > most && planned.is_multiple_of(2);
+            most = most.max(planned);
+        }
+
+        // Nobody has to leave because another person's election is annulled.
+        let mut positions =
+            elections.first().map_or(0, |one| one.position)..self.ledger.polls.len();
+        if positions.any(|position| is_annulled(&self.read_result(position), 0)) {
+            most = most.max(sitting.len());
+            may_be_even = true;
+        }
+
+        let seats = number(&term["seats"]);
+        let is_right = (least..=most | 1).contains(&seats) && sitting.len() <= seats;
+        let details = format!("{seats} seats instead of {least} to {most}");
+        ResultIsTrue.require(
+            is_right && (may_be_even || !seats.is_multiple_of(2)),
+            "the committee has the wrong size",
+            details,
+        );
+    }
+
+    /// A tied seat is kept for the tied candidates until their re-vote is over.
+    fn check_tied_seats(&mut self, term: &Value, elections: &[Election]) {
+        let (mut certain, mut possible) = (0, 0);
+
+        for election in elections.iter().filter(|election| election.tied_seats > 0) {
+            let mut is_settled = false;
+            // No law says what becomes of a tie if its re-vote is annulled or bypassed.
+            let mut is_unclear = false;
+
+            for position in election.position + 1..self.ledger.polls.len() {
+                let motive = self.world.rounds[position].motive;
+                is_unclear |= motive == Motive::Initiative;
+                if motive == Motive::Tie(election.position) {
+                    let result = self.read_result(position);
+                    let is_over = !result.is_null() || self.ledger.polls[position].is_abandoned;
+                    is_unclear |= is_annulled(&result, 0);
+                    is_settled |= is_over && !is_annulled(&result, 0);
+                }
+            }
+
+            if !is_settled {
+                possible += election.tied_seats;
+                certain += if is_unclear { 0 } else { election.tied_seats };
+            }
+        }
+
+        let reserved = Self::count_reserved_seats(term);
+        let details = format!("{reserved} instead of {certain} to {possible}");
+        let is_right = (certain..=possible).contains(&reserved);
+        ResultIsTrue.require(is_right, "the wrong number of seats is kept for ties", details);
     }
 
     /// Whoever stood in during an annulment leaves when it is overturned.
     fn check_chairs(&self) {
+        // A director who leaves gets a stand-in too.
+        let has_left = |one: &Value| one["office"] == "director" && one["standing"] == "left";
+        if items(&self.read_term()["members"]).iter().any(has_left) {
+            return;
+        }
+
         let staff = self.read_community("/staff");
         let chairs = items(&staff["items"]).iter().filter(|entry| entry["role"] == "chair");
 
@@ -126,12 +259,12 @@ impl Run<'_> {
     }
 
     /// Nobody keeps power from an annulled election, and it can be held again.
-    fn check_annulled_committee(&mut self) {
-        ResultIsTrue.compare("an annulled committee sits", self.list_sitting(), BTreeSet::new());
+    fn check_annulled_committee(&mut self, annulled: usize) {
+        self.check_nobody_sits("an annulled committee sits");
 
-        let road = self.in_poll(0, |run| run.read(Actor::Chair, "/road"));
-        let sequel = self.ledger.polls.get(1).map(|poll| poll.id.as_str());
-        let has_repeat = road["repeated_by"].as_str().is_some_and(|id| Some(id) != sequel);
+        let road = self.in_poll(annulled, |run| run.read(Actor::Chair, "/road"));
+        let is_draft = |id: &str| self.ledger.polls.iter().all(|poll| poll.id != id);
+        let has_repeat = road["repeated_by"].as_str().is_some_and(is_draft);
         StaffCanFinish.require(
             has_repeat || road["can_repeat"] == true,
             "an annulled election cannot be repeated",
@@ -145,10 +278,10 @@ impl Run<'_> {
         let has_access = look(Actor::Director);
         ResultIsTrue.require(!has_access, "an annulled director reads owners' details", "");
 
-        if self.find_second_election().is_some() {
-            let disclosure = &self.in_poll(1, |run| run.read_public("/result"))["disclosure"];
+        for position in annulled + 1..self.ledger.polls.len() {
+            let disclosure = &self.read_result(position)["disclosure"];
             ViewsAgree.require(
-                disclosure["clean"] != true,
+                disclosure["clean"] != true || !self.world.rounds[position].is_election(),
                 "a poll that built on an annulled one looks clean",
                 disclosure,
             );

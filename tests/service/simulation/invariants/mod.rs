@@ -15,6 +15,7 @@ use serde_json::Value;
 
 pub(super) use self::evidence::Verified;
 use super::client::items;
+use super::disturbances::Nature;
 use super::failure::Invariant;
 use super::run::Run;
 use super::world::Person;
@@ -26,22 +27,27 @@ pub(super) struct Outcome {
     figures: Vec<String>,
     committee: BTreeSet<Person>,
     warnings: Vec<String>,
-    has_ruling: bool,
+    rulings: usize,
+    /// The disturbances that happened, other than slips, and what the team or a court made of each
+    /// poll.
+    circumstances: Vec<String>,
 }
 
 impl Outcome {
     /// Compares an election whose mistakes were corrected with one in which they were never made.
-    pub(super) fn check_against_flawless(&self, flawless: impl FnOnce() -> Self) {
-        if self.has_ruling {
+    pub(super) fn check_against_flawless(&self, flawless: &Self) {
+        // A ruling takes time and steps of its own, so other things can happen in its course.
+        if self.rulings > 0 && self.circumstances != flawless.circumstances {
             return;
         }
 
         let invariant = Invariant::CorrectedEqualsRight;
-        let flawless = flawless();
         invariant.compare("the figures differ", &self.figures, &flawless.figures);
         invariant.compare("the committee differs", &self.committee, &flawless.committee);
 
-        let is_alike = self.warnings.is_empty() == flawless.warnings.is_empty();
+        // Owners are rightly told about a correction that took a ruling.
+        let is_alike = self.warnings.is_empty() == flawless.warnings.is_empty()
+            || self.rulings > flawless.rulings;
         let warnings = format!("{:?} instead of {:?}", self.warnings, flawless.warnings);
         invariant.require(is_alike, "only one has a warning", warnings);
     }
@@ -67,8 +73,13 @@ impl Run<'_> {
     /// Checks everything that must hold once staff have finished.
     pub(super) fn judge_outcome(&mut self) -> Outcome {
         let mut outcome = Outcome { committee: self.list_sitting(), ..Outcome::default() };
+        let happened = self.list_happened().filter(|one| one.disturbance.nature != Nature::Slip);
+        outcome.circumstances.extend(happened.map(ToString::to_string));
+
         self.check_roll();
-        self.in_poll(0, |run| run.check_order());
+        for position in 0..self.ledger.polls.len() {
+            self.in_poll(position, |run| run.check_order());
+        }
         self.check_committee();
 
         for position in 0..self.ledger.polls.len() {
@@ -77,7 +88,7 @@ impl Run<'_> {
 
         if self.plan.is_faultless() {
             Invariant::NoFalseAlarm.compare("there is a warning", &outcome.warnings, &Vec::new());
-            Invariant::NoFalseAlarm.require(!outcome.has_ruling, "a ruling was needed", "");
+            Invariant::NoFalseAlarm.require(outcome.rulings == 0, "a ruling was needed", "");
         }
         outcome
     }
@@ -88,6 +99,7 @@ impl Run<'_> {
         let result = self.read_public("/result");
         if result.is_null() {
             let state = &self.read_public("")["state"];
+            outcome.circumstances.push(format!("poll {} is {state}", self.focus));
             return Invariant::StaffCanFinish.require(state == "cancelled", "no result", state);
         }
 
@@ -102,6 +114,14 @@ impl Run<'_> {
 
         outcome.figures.push(format!("{:?}", truth::read_totals(&exact)));
         outcome.warnings.extend(list_warnings(&result["disclosure"]));
-        outcome.has_ruling |= !items(&result["rulings"]).is_empty();
+        outcome.rulings += items(&result["rulings"]).len();
+
+        let annulled = items(&result["annulled"]);
+        if !annulled.is_empty() {
+            outcome.circumstances.push(format!("poll {} has {annulled:?} annulled", self.focus));
+        }
+        if self.entered().is_miscounted {
+            outcome.circumstances.push(format!("poll {} stays miscounted", self.focus));
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! Nothing that was recorded vanishes, and a step for two people had two people.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
 use super::evidence::count_disclosed;
@@ -16,10 +18,16 @@ impl Run<'_> {
     /// Starts from the world, so that it also misses a registration that staff never got to see.
     pub(super) fn check_roll(&self) {
         for (room, flat) in &self.world.flats {
-            let listed = self.find_unit(*room).and_then(|unit| text(&unit["names"]).chars().next());
-            let surname = self.world.name(flat.owner).chars().next();
+            let unit = self.find_unit(*room).unwrap_or_default();
+            let listed = text(&unit["names"]).split('、').map(|name| name.chars().next());
+            let owners = flat.list_owners().into_iter();
+            let surnames = owners.map(|owner| self.world.name(owner).chars().next());
 
-            NothingVanishes.compare("an owner is not on the roll", (room, listed), (room, surname));
+            NothingVanishes.compare(
+                "an owner is not on the roll",
+                (room, BTreeSet::from_iter(listed)),
+                (room, BTreeSet::from_iter(surnames)),
+            );
         }
     }
 
@@ -27,12 +35,12 @@ impl Run<'_> {
         let result = self.read_public("/result");
         let rulings = &result["rulings"];
 
-        if let Some(number) = self.ledger.order {
+        if let Some(number) = self.entered().order {
             let is_kept = items(rulings).iter().any(|ruling| ruling["number"] == number);
             NothingVanishes.require(is_kept, "an order is gone", rulings);
         }
         if !has_ruling(&result, &["annul"]) {
-            let follows_court = is_annulled(&result, 0) == self.world.is_order_in_force();
+            let follows_court = is_annulled(&result, 0) == self.world.is_order_in_force(self.focus);
             ResultIsTrue.require(
                 follows_court,
                 "the result ignores a court",
@@ -57,7 +65,7 @@ impl Run<'_> {
         let proposer = self.entered().proposers.get(&number);
         let has_left = proposer.is_some_and(|account| self.ledger.dismissed.contains(account));
         // An order has the court's authority, whoever typed it in.
-        let is_order = self.ledger.order == Some(number);
+        let is_order = self.entered().order == Some(number);
 
         TwoPeople.require(
             !has_left || is_order,

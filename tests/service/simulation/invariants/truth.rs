@@ -53,7 +53,7 @@ pub(super) fn read_totals(result: &Value) -> Vec<Vec<Weight>> {
 }
 
 impl Run<'_> {
-    /// Every voter gets one slip or paper ballot, in the name of the flat's owner.
+    /// Every voter gets one slip or paper ballot, in the name of one of the flat's owners.
     pub(crate) fn check_recipients(&self, printouts: &[Value]) {
         let voters = &self.round().voters;
         let mut rooms: Vec<Room> = printouts.iter().map(room_at).collect();
@@ -63,11 +63,11 @@ impl Run<'_> {
         for printout in printouts {
             let room = room_at(printout);
             let surname = text(&printout["name"]).chars().next();
-            let owner = voters[&room].owner;
+            let owners = &voters[&room].owners;
 
             // After the announcement, a buyer may or may not have been approved yet.
-            let is_sold = self.world.owner_of(room) != owner;
-            let is_owner = self.world.name(owner).chars().next() == surname;
+            let is_sold = self.world.owner_of(room) != owners[0];
+            let is_owner = owners.iter().any(|one| self.world.name(*one).chars().next() == surname);
             ResultIsTrue.require(is_owner || is_sold, "a former owner gets the ballot", printout);
         }
     }

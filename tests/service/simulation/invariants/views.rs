@@ -89,8 +89,8 @@ impl Run<'_> {
         self.check_printouts(result);
         self.check_signed_list(result);
 
-        // A later poll's record cannot know what became of the first.
-        if self.focus == 0 || !self.world.is_order_in_force() {
+        // A later poll's record cannot know what became of an earlier one.
+        if !(0..self.focus).any(|poll| self.world.is_order_in_force(poll)) {
             let shown = list_warnings(&result["disclosure"]);
             let verified = list_warnings(&report["disclosure"]);
             let is_alike = (result["disclosure"]["level"] == "warning") != verified.is_empty();

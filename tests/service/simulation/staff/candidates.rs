@@ -126,7 +126,7 @@ impl Run<'_> {
                 let body = json!({ "unit": address(*room), "name": self.world.name(person) });
                 // If the match is refused, the service says to correct the roll first.
                 self.act_on_nomination(Actor::Chair, id, "match", &body)
-                    .or_else(|| self.enter_owner(*room, person))
+                    .or_else(|| self.enter_deed(*room))
             } else if self.round().announced_at.is_some() {
                 self.strike(person, "ineligible")
             } else {

@@ -27,6 +27,7 @@ use super::failure::Invariant;
 use super::run::Run;
 use super::step::Step;
 use super::trace;
+use super::world::round::Motive;
 
 /// Staff answer the people who are waiting before they move the poll on.
 const FIRST_TASKS: [&str; 5] =
@@ -107,10 +108,10 @@ impl Run<'_> {
             "reinstate_member" => self.reinstate_member(task),
             "job_failed" => Invariant::StaffCanFinish.fail("a background job failed", task),
             "term_proposals" => self.approve_term_changes(),
-            "settle_tie" => self.follow_up("/revote").or_else(|| self.draw_lots()),
+            "settle_tie" => self.settle_tie(),
             "draw_alternates" => self.draw_lots(),
-            "elect_again" => self.follow_up("/begin-again"),
-            "run_off" => self.follow_up("/run-off"),
+            "elect_again" => self.follow_up("/begin-again", Motive::Routine),
+            "run_off" => self.follow_up("/run-off", Motive::Routine),
             "fill_seat" if task["member"].is_string() => {
                 self.record_event(&task["member"], "stepped_in")
             }

@@ -18,7 +18,7 @@ impl Run<'_> {
     fn report(&mut self, news: News) -> Option<()> {
         match news {
             News::Registration(room) => self.submit_registration(room),
-            News::Deed(room) => self.enter_owner(room, self.world.owner_of(room)),
+            News::Deed(room) => self.enter_deed(room),
             News::NewFile => {
                 self.ledger.has_new_file = true;
                 self.import_company_file()
@@ -28,8 +28,8 @@ impl Run<'_> {
             News::Objection(poll, grievance) => {
                 self.in_poll(poll, |run| run.raise_objection(grievance))
             }
-            News::Order => self.in_poll(0, Self::record_order),
-            News::Appeal => self.in_poll(0, Self::record_appeal),
+            News::Order(poll) => self.in_poll(poll, Self::record_order),
+            News::Appeal(poll) => self.in_poll(poll, Self::record_appeal),
         }
     }
 }

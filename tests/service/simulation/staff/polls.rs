@@ -2,14 +2,15 @@
 
 use serde_json::{Value, json};
 
-use crate::simulation::client::{Actor, Reply, Stage, items, names, text, time};
+use crate::simulation::client::{Actor, Reply, Stage, items, names, number, text, time};
+use crate::simulation::disturbances::Quirk;
 use crate::simulation::ledger::PollLedger;
 use crate::simulation::names::Named as _;
 use crate::simulation::plan::{Occasion, Rules, SecondItem, Sequel};
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
 use crate::simulation::waiting::{DAY, HOUR};
-use crate::simulation::world::round::{OFFERS, Question, Round};
+use crate::simulation::world::round::{Motive, OFFERS, Question, Round};
 
 impl Run<'_> {
     pub(super) fn draft_first_poll(&mut self) -> Option<()> {
@@ -75,10 +76,16 @@ impl Run<'_> {
             reply = self.conduct("/announce", &body);
         }
 
+        if !reply.is_ok() && self.round().motive == Motive::Initiative {
+            self.entered_mut().is_abandoned = true;
+            return self.conduct("/cancel", &json!({ "reason": "不能补选" })).done();
+        }
+
         let poll = reply.accepted()?;
         let questions =
             items(&poll["items"]).iter().map(|item| self.read_question(&poll, item)).collect();
         self.round_mut().questions = questions;
+        self.round_mut().members = self.list_sitting();
         self.round_mut().voters = self.world.list_voters();
         self.round_mut().announced_at = Some(self.world.now);
         self.round_mut().closes_at = time(&poll["meeting"]["closes"]);
@@ -126,6 +133,14 @@ impl Run<'_> {
         (self.client.stage >= Stage::Final).then_some(())
     }
 
+    pub(super) fn settle_tie(&mut self) -> Option<()> {
+        if self.quirks.contains(&Quirk::TiePostponed) {
+            return None;
+        }
+
+        self.follow_up("/revote", Motive::Tie(self.focus)).or_else(|| self.draw_lots())
+    }
+
     pub(super) fn draw_lots(&mut self) -> Option<()> {
         self.require_finality()?;
 
@@ -137,10 +152,10 @@ impl Run<'_> {
     }
 
     /// Creates a repeat, a re-vote or a run-off.
-    pub(super) fn follow_up(&mut self, action: &str) -> Option<()> {
+    pub(super) fn follow_up(&mut self, action: &str, motive: Motive) -> Option<()> {
         self.require_finality()?;
 
-        self.take_up(self.client.press(Actor::Chair, &self.poll_path(action)))
+        self.take_up(self.client.press(Actor::Chair, &self.poll_path(action)), motive)
     }
 
     pub(super) fn fill_seat(&mut self) -> Option<()> {
@@ -157,7 +172,37 @@ impl Run<'_> {
         let election: Value =
             fields.into_iter().map(|key| (key, draft["items"][0][key].clone())).collect();
         self.choose_method(&created, json!({ "title": draft["title"], "items": [election] }));
-        self.take_up(created)
+
+        let motive = self.quirks.iter().find_map(|quirk| {
+            let Quirk::Mistyped(room) = *quirk else { return None };
+            let owner = self.world.owner_of(room);
+            let is_unseated = self.find_person(owner)?["standing"] == "left";
+            (is_unseated && self.world.can_serve(owner)).then_some(Motive::Typo(room))
+        });
+        self.take_up(created, motive.unwrap_or_default())
+    }
+
+    /// Drafts a by-election for every empty seat, even a tied one, or else for two more members.
+    pub(crate) fn draft_own_by_election(&mut self) -> Option<()> {
+        let term = self.read_term();
+        if term["has_ended"] != false || !items(&term["outlook"]["polls"]).is_empty() {
+            return None;
+        }
+
+        let empty = number(&term["seats"]) - self.list_sitting().len();
+        let election = json!({
+            "type": "committee",
+            "title": "补选委员",
+            "scope": "vacancies",
+            "seats": if empty > 0 { empty } else { 2 },
+            "alternates": 0
+        });
+        let title = format!("第 {} 次业主大会", self.ledger.polls.len() + 1);
+        let body = json!({ "title": title, "items": [election] });
+
+        let created = self.client.post(Actor::Chair, &self.community_path("/polls"), &body);
+        self.choose_method(&created, body);
+        self.take_up(created, Motive::Initiative)
     }
 
     /// Edits a new draft if the chair wants another voting method than the default.
@@ -177,22 +222,23 @@ impl Run<'_> {
         self.client.request(Actor::Chair, "PUT", &path).version(&created.etag).json(&body).send();
     }
 
-    /// Goes on with a new draft if the plan has a sequel. A third poll always stays a draft.
-    fn take_up(&mut self, created: Reply) -> Option<()> {
+    /// Goes on with a new draft if the plan has another sequel.
+    fn take_up(&mut self, created: Reply, motive: Motive) -> Option<()> {
         let id = text(&created.accepted()?["id"]).to_owned();
         self.client.forget_last_write();
 
         let sitting = self.list_sitting();
         let has_volunteer = self.world.list_volunteers().any(|one| !sitting.contains(&one));
-        if self.setting.sequel == Sequel::Drafted || self.world.rounds.len() > 1 || !has_volunteer {
+        let position = self.ledger.polls.len();
+        if self.setting.find_sequel(position) == Sequel::Drafted || !has_volunteer {
             return Some(());
         }
 
         self.ledger.polls.push(PollLedger { id, ..PollLedger::default() });
-        self.world.rounds.push(Round::default());
+        self.world.rounds.push(Round { motive, ..Round::default() });
         self.trustees.clear();
-        self.quirks.clear();
+        self.quirks.retain(|quirk| matches!(quirk, Quirk::Mistyped(_)));
         self.turns = 0;
-        self.in_poll(1, Self::complete_team)
+        self.in_poll(position, Self::complete_team)
     }
 }

@@ -37,16 +37,23 @@ impl Run<'_> {
         items(&units["items"]).iter().find(|unit| room_at(unit) == room).cloned()
     }
 
-    pub(crate) fn enter_owner(&self, room: Room, person: Person) -> Option<()> {
-        let mut owner = json!({ "name": self.world.name(person) });
+    pub(crate) fn enter_deed(&self, room: Room) -> Option<()> {
+        self.enter_owners(room, &self.world.flats[&room].list_owners())
+    }
+
+    pub(crate) fn enter_owners(&self, room: Room, people: &[Person]) -> Option<()> {
+        let mut owners: Vec<Value> =
+            people.iter().map(|person| json!({ "name": self.world.name(*person) })).collect();
         if self.setting.has_sms() {
-            owner["id_number"] = json!(person.id_number());
-            owner["phone"] = json!(person.phone());
+            for (owner, person) in owners.iter_mut().zip(people) {
+                owner["id_number"] = json!(person.id_number());
+            }
+            owners[0]["phone"] = json!(people[0].phone());
         }
 
         let unit = self.find_unit(room)?;
         let path = self.community_path(&format!("/roll/units/{}/correct", text(&unit["id"])));
-        let mut body = json!({ "owners": [owner], "reason": "核对产权证" });
+        let mut body = json!({ "owners": owners, "reason": "核对产权证" });
         let reply = self.client.post(Actor::Chair, &path, &body);
 
         // The owner's other flats still have the old spelling.

@@ -72,7 +72,7 @@ impl Run<'_> {
 
         self.invite_supervisor_if_advised();
         self.act_on_ruling(&TEAM, number, "withdraw")?;
-        if self.focus == 0 && self.ledger.order == Some(number) {
+        if self.entered().order == Some(number) {
             self.record_order()?;
         }
         Some(())
@@ -108,13 +108,13 @@ impl Run<'_> {
         let (proposer, number) = proposal?;
         let path = self.poll_path(&format!("/rulings/{number}/scan"));
         self.client.request(proposer, "PUT", &path).photo().send().done()?;
-        self.ledger.order = Some(number);
+        self.entered_mut().order = Some(number);
         Some(())
     }
 
     /// Is done only once the order has gone, because a proposal to revoke it can lapse.
     pub(super) fn record_appeal(&mut self) -> Option<()> {
-        let order = self.ledger.order?;
+        let order = self.entered().order?;
         let result = self.read_public("/result");
         let is_revoked = |one: &Value| one["number"] == order && one["state"] == "revoked";
         if items(&result["rulings"]).iter().any(is_revoked) {

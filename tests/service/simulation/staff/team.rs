@@ -23,7 +23,8 @@ pub(in crate::simulation) const TEAM: [Actor; 6] = [
 const WITNESSES: [Actor; 4] =
     [Actor::OtherMember, Actor::Member, Actor::OtherTeller, Actor::Teller];
 
-const GIVEN_NAMES: &str = "明亮华强伟芳敏静丽军洋勇艳杰涛超霞平刚英慧巧美娜淑惠珠翠雅芝";
+const GIVEN_NAMES: &str =
+    "明亮华强伟芳敏静丽军洋勇艳杰涛超霞平刚英慧巧美娜淑惠珠翠雅芝玉萍红娥玲芬燕彩菊凤洁梅琳素云莲";
 
 impl Actor {
     fn role(self) -> &'static str {

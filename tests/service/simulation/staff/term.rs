@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::simulation::client::{Actor, fragment, items, names, text};
+use crate::simulation::client::{Actor, fragment, items, names, number, text};
 use crate::simulation::plan::Occasion;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
@@ -29,6 +29,26 @@ impl Run<'_> {
         let is_sitting = |one: &&Value| one["standing"] == "sitting" && term["has_ended"] == false;
 
         self.recognise_all(&items(&term["members"]).iter().filter(is_sitting).cloned().collect())
+    }
+
+    /// The seats that the service keeps for the winners of a tie.
+    pub(crate) fn count_reserved_seats(term: &Value) -> usize {
+        let sitting = items(&term["members"]).iter().filter(|one| one["standing"] == "sitting");
+
+        number(&term["seats"])
+            .saturating_sub(sitting.count() + number(&term["outlook"]["vacancies"]))
+    }
+
+    /// Somebody who was elected twice can have two entries, of which this prefers the current one.
+    pub(super) fn find_person(&self, person: Person) -> Option<Value> {
+        let term = self.read_term();
+        let is_hers = |member: &&Value| self.world.recognise(text(&member["name"])) == Some(person);
+
+        items(&term["members"])
+            .iter()
+            .filter(is_hers)
+            .min_by_key(|one| one["standing"] == "left")
+            .cloned()
     }
 
     fn find_member(&self, is_wanted: impl Fn(&Value) -> bool) -> Option<Value> {
@@ -110,10 +130,7 @@ impl Run<'_> {
     }
 
     pub(super) fn record_departure(&self, person: Person, kind: &str) -> Option<()> {
-        let member =
-            self.find_member(|member| self.world.recognise(text(&member["name"])) == Some(person))?;
-
-        self.record_event(&member["id"], kind)
+        self.record_event(&self.find_person(person)?["id"], kind)
     }
 
     pub(super) fn record_event(&self, member: &Value, kind: &str) -> Option<()> {

@@ -19,10 +19,13 @@ pub(super) const FIRST_ROOM: Room = 101;
 pub(super) const BYSTANDER: Room = 112;
 /// A small flat that belongs to the owner of 109.
 const SECOND_FLAT: Room = 113;
+/// The flats that belong to a couple, if any do.
+pub(super) const SHARED_FLATS: [Room; 2] = [102, 105];
 
 /// The owners of 110 and 111 are namesakes. Everybody else has a surname of their own, so that a
 /// masked name identifies them.
-const SURNAMES: &str = "丁王石刘李周赵高黄韩韩谢吴郑冯陈卫蒋沈杨朱秦许何吕施张孔";
+const SURNAMES: &str =
+    "丁王石刘李周赵高黄韩韩谢吴郑冯陈卫蒋沈杨朱秦许何吕施张孔曹严金魏陶姜戚邹喻柏窦章苏潘葛范";
 /// The people who are willing to serve on the committee.
 const VOLUNTEERS: usize = 9;
 
@@ -43,8 +46,20 @@ pub(super) struct Flat {
     /// In 0.01 m².
     pub(super) area: usize,
     pub(super) owner: Person,
-    /// The owner according to the property company, which does not hear of registrations.
-    pub(super) filed_owner: Option<Person>,
+    /// Owns nothing else, and leaves voting and standing to the owner.
+    pub(super) co_owner: Option<Person>,
+    /// The owners according to the property company, which does not hear of registrations.
+    pub(super) filed_owners: Vec<Person>,
+}
+
+impl Flat {
+    pub(super) fn new(area: usize, owner: Person) -> Self {
+        Self { area, owner, co_owner: None, filed_owners: vec![owner] }
+    }
+
+    pub(super) fn list_owners(&self) -> Vec<Person> {
+        [self.owner].into_iter().chain(self.co_owner).collect()
+    }
 }
 
 /// Something that the service has to be told. It happened even if the service refuses it.
@@ -60,10 +75,10 @@ pub(super) enum News {
     Resignation(Person),
     /// Concerns the poll at this position.
     Objection(usize, Grievance),
-    /// A court annuls the first poll's election.
-    Order,
+    /// A court annuls the election of the poll at this position.
+    Order(usize),
     /// A higher court overturns that order.
-    Appeal,
+    Appeal(usize),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -95,7 +110,7 @@ pub(super) fn room_at(address: &Value) -> Room {
 }
 
 impl World {
-    pub(super) fn new() -> Self {
+    pub(super) fn new(has_co_owners: bool) -> Self {
         let mut world = Self {
             now: "2026-03-02T01:00:00Z".parse().unwrap(),
             names: Vec::new(),
@@ -108,11 +123,18 @@ impl World {
         for room in FIRST_ROOM..=BYSTANDER {
             let owner = world.add_person();
             let area = 9000 - 137 * (room - FIRST_ROOM);
-            world.flats.insert(room, Flat { area, owner, filed_owner: Some(owner) });
+            world.flats.insert(room, Flat::new(area, owner));
         }
 
         let owner = world.owner_of(109);
-        world.flats.insert(SECOND_FLAT, Flat { area: 3000, owner, filed_owner: Some(owner) });
+        world.flats.insert(SECOND_FLAT, Flat::new(3000, owner));
+
+        for room in SHARED_FLATS.into_iter().filter(|_| has_co_owners) {
+            let spouse = world.add_person();
+            let flat = world.flats.get_mut(&room).unwrap();
+            flat.co_owner = Some(spouse);
+            flat.filed_owners.push(spouse);
+        }
         world
     }
 
@@ -158,31 +180,38 @@ impl World {
         (0..VOLUNTEERS).map(Person).filter(|person| self.can_serve(*person))
     }
 
-    pub(super) fn is_order_in_force(&self) -> bool {
-        self.news.contains(&News::Order) && !self.news.contains(&News::Appeal)
+    pub(super) fn is_order_in_force(&self, poll: usize) -> bool {
+        self.news.contains(&News::Order(poll)) && !self.news.contains(&News::Appeal(poll))
     }
 
-    /// Each owner is one voter, however many flats they have. The key is their first flat.
+    /// Each owner or couple is one voter, however many flats they have. The key is their first flat.
     pub(super) fn list_voters(&self) -> BTreeMap<Room, Voter> {
         let owners: BTreeSet<Person> = self.flats.values().map(|flat| flat.owner).collect();
         let to_voter = |owner| {
             let rooms = self.rooms_of(owner);
             let area = rooms.iter().map(|room| self.flats[room].area).sum();
-            (rooms[0], Voter { owner, rooms, area })
+            (rooms[0], Voter { owners: self.flats[&rooms[0]].list_owners(), rooms, area })
         };
 
         owners.into_iter().map(to_voter).collect()
     }
 
     pub(super) fn write_company_file(&self, has_numbers: bool) -> String {
-        let mut lines = vec!["楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号".to_owned()];
+        let has_shares = self.flats.values().any(|flat| flat.filed_owners.len() > 1);
+        let heading = if has_shares { ",份额" } else { "" };
+        let mut lines =
+            vec![format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号{heading}")];
 
         for (room, flat) in &self.flats {
-            let Some(owner) = flat.filed_owner else { continue };
             let area = format!("{}.{:02}", flat.area / 100, flat.area % 100);
-            let numbers = has_numbers.then(|| [owner.id_number(), owner.phone()]);
-            let numbers = numbers.unwrap_or_default().join(",");
-            lines.push(format!("1,1,{room},{area},{},{numbers}", self.name(owner)));
+            for (position, owner) in flat.filed_owners.iter().enumerate() {
+                let phone = if position == 0 { owner.phone() } else { String::new() };
+                let numbers = has_numbers.then(|| [owner.id_number(), phone]);
+                let numbers = numbers.unwrap_or_default().join(",");
+                let share = has_shares.then(|| format!(",{}%", 100 / flat.filed_owners.len()));
+                let share = share.unwrap_or_default();
+                lines.push(format!("1,1,{room},{area},{},{numbers}{share}", self.name(*owner)));
+            }
         }
         lines.join("\n") + "\n"
     }

@@ -11,7 +11,7 @@ pub(in crate::simulation) const OFFERS: [&str; 3] = ["绿园物业", "万家物�
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::simulation) struct Voter {
-    pub(crate) owner: Person,
+    pub(crate) owners: Vec<Person>,
     pub(crate) rooms: Vec<Room>,
     pub(crate) area: usize,
 }
@@ -78,8 +78,24 @@ pub(in crate::simulation) enum Signature {
     Forged,
 }
 
+/// Why staff called a poll, where that matters for the seats.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(in crate::simulation) enum Motive {
+    #[default]
+    Routine,
+    /// To settle the tie of the poll at this position.
+    Tie(usize),
+    /// To replace a member who lost her seat only because her flat's owner was mistyped.
+    Typo(Room),
+    /// The chair drafted a by-election that no task had suggested.
+    Initiative,
+}
+
 #[derive(Default)]
 pub(in crate::simulation) struct Round {
+    pub(crate) motive: Motive,
+    /// The committee that the owners knew at the announcement.
+    pub(crate) members: BTreeSet<Person>,
     /// The people who stood, in the order in which a plan numbers them.
     pub(crate) nominees: Vec<Person>,
     pub(crate) questions: Vec<Question>,
@@ -112,6 +128,14 @@ pub(in crate::simulation) struct Round {
 }
 
 impl Round {
+    pub(crate) fn is_election(&self) -> bool {
+        matches!(self.questions.first(), Some(Question::Election { .. }))
+    }
+
+    pub(crate) fn elects_whole_committee(&self) -> bool {
+        matches!(self.questions.first(), Some(Question::Election { is_whole: true, .. }))
+    }
+
     pub(crate) fn has_ended(&self, now: Timestamp) -> bool {
         self.closes_at.is_some_and(|end| end <= now)
     }
