@@ -161,8 +161,18 @@ const STAFF_LISTS: &str = "crates/api/src/list/";
 const POLLS: &str = "crates/flows/src/voting/polls/";
 
 /// Modules of `flows::voting` that build on `polls`, which therefore may not name them.
-const ABOVE_POLLS: &[&str] =
-    &["opening", "casting", "counting", "doors", "paper", "timeline", "review", "ties", "restart"];
+const ABOVE_POLLS: &[&str] = &[
+    "opening",
+    "casting",
+    "counting",
+    "doors",
+    "paper",
+    "obligations",
+    "timeline",
+    "review",
+    "ties",
+    "restart",
+];
 
 #[derive(Debug, PartialEq)]
 struct Violation {

@@ -12,6 +12,7 @@ mod keys;
 mod laptop;
 mod machines;
 mod moving;
+mod obligations;
 mod rehearsal;
 mod restores;
 mod restoring;

@@ -253,6 +253,7 @@ fn voting_can_open_without_a_reason_once_a_delayed_notice_period_has_ended(serve
         (&task["step"], &task["days_left"], &timeline["next"]["blockers"]),
         (&json!("open"), &json!(0), &json!([]))
     );
+    assert_eq!(find_task(&read_first_row(server, &office), "decide_opening")["due"], task["due"]);
     assert!(!timeline["warnings"].to_string().contains("periods_overlap"), "{timeline}");
     let shown = poll.step("open", &json!({}));
     assert_eq!((&shown["state"], &shown["overrides"]), (&json!("open"), &json!([])));

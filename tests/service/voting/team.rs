@@ -56,6 +56,15 @@ fn one_invitation_grants_the_reviewer_teller_and_trustee_roles(server: &Server) 
     assert!(!has_task(&chair, &community, "name_team"));
 }
 
+fn tellers_who_have_not_joined_yet_need_not_be_chosen_again(server: &Server) {
+    let poll = Announced::new(server);
+    let [link, _] = invite_team(&poll.chair, &poll.path);
+    server.accept_invitation(&link);
+
+    assert!(has_task(&poll.chair, &poll.community, "name_team"));
+    assert!(!has_task(&poll.chair, &poll.community, "name_tellers"));
+}
+
 fn a_restart_keeps_the_trustees_and_the_place_of_a_member_who_has_not_joined(server: &Server) {
     let poll = Announced::new(server);
     let [link, _] = invite_team(&poll.chair, &poll.path);
@@ -206,6 +215,7 @@ stories!(
     notices_name_colleagues_who_have_not_joined_yet,
     an_overseer_with_a_staff_role_joins_only_by_invitation,
     one_invitation_grants_the_reviewer_teller_and_trustee_roles,
+    tellers_who_have_not_joined_yet_need_not_be_chosen_again,
     a_restart_keeps_the_trustees_and_the_place_of_a_member_who_has_not_joined,
     one_account_cannot_fill_two_team_positions,
     property_staff_and_auditors_cannot_be_put_on_the_team,

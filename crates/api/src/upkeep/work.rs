@@ -6,6 +6,7 @@ use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Office;
+use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::communities::{self, CommunitySearch};
 use yepiao_flows::accounts::roles::Role;
@@ -13,10 +14,10 @@ use yepiao_flows::governance::duties;
 use yepiao_flows::upkeep::tasks::backlogs::{
     self, Backlog, BacklogKind, CommunityBacklogs, PollBacklogs,
 };
-use yepiao_flows::{Explanation, Refusal};
-use yepiao_server::http::{problem, reply};
+use yepiao_flows::voting::polls::Poll;
+use yepiao_server::http::reply;
 use yepiao_server::views::law::Citation;
-use yepiao_server::views::plan::PlanStage;
+use yepiao_server::views::plan::{PlanStage, describe_blocker};
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::{
     Access, Page, PageQuery, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes,
@@ -180,12 +181,9 @@ struct OpeningBlocker {
 }
 
 impl OpeningBlocker {
-    fn new(refusal: Refusal, explanation: Option<Explanation>) -> Self {
-        let (code, messages) = problem::describe_refusal(refusal);
-        Self {
-            code,
-            words: explanation.map_or(messages, |explanation| explanation.messages).into(),
-        }
+    fn new(poll: &Poll, refusal: Refusal) -> Self {
+        let (code, words) = describe_blocker(poll, refusal);
+        Self { code, words }
     }
 }
 
@@ -223,10 +221,7 @@ impl From<PollBacklogs> for PollWork {
         let title = poll.title_with_scope();
         let state = poll.phase();
         let until = until.map(to_rfc3339);
-        let blockers = blockers
-            .into_iter()
-            .map(|(refusal, explanation)| OpeningBlocker::new(refusal, explanation))
-            .collect();
+        let blockers = blockers.into_iter().map(|one| OpeningBlocker::new(&poll, one)).collect();
         let decided_nothing = poll.has_decided_nothing();
         let ballot = poll.has_signed_ballots().then_some(BallotKind::Signed);
 

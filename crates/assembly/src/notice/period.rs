@@ -87,7 +87,8 @@ pub(super) fn describe_late_posting(kind: Kind, rules: &Rules) -> String {
     format!("晚贴出的，贴好以后仍要公示满 {count} {unit}。")
 }
 
-fn length(kind: Kind, rules: &Rules) -> Option<Period> {
+/// Returns how long this kind of notice must be on display.
+pub fn length(kind: Kind, rules: &Rules) -> Option<Period> {
     use crate::course::LegalPeriod;
     Some(match kind.period()? {
         LegalPeriod::Roll => rules.roll_publish_days.value,

@@ -25,6 +25,7 @@ pub mod next_vote;
 pub mod nominations;
 pub mod notices;
 pub mod objections;
+pub mod obligations;
 pub mod opening;
 pub mod own_objections;
 pub mod paper;

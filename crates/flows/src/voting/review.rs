@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::filing::MEMBERS_FOLDER;
 use yepiao_assembly::finding::Finding;
-use yepiao_assembly::notice::Kind;
+use yepiao_assembly::notice::{Kind, period};
 use yepiao_assembly::pasted::MODEL_HINT_START;
 use yepiao_assembly::plan::{History, MIN_VOTING_DAYS, Planner, add_days};
 use yepiao_assembly::spelling::name;
@@ -18,13 +18,13 @@ use yepiao_store::upkeep::erasure;
 use yepiao_store::{self as store, Timestamp, text_enum};
 
 use crate::accounts::committee;
-use crate::owners::rolls::namesakes;
 use crate::owners::sms_signature;
 use crate::voting::doors::register;
 use crate::voting::holiday_review::find_holiday_concerns;
 use crate::voting::notices::{self, PostingStatus, RequiredNotice};
+use crate::voting::obligations::Obligations;
 use crate::voting::place_review::find_place_concerns;
-use crate::voting::polls::{Meeting, Poll, find_effective_version, local_day, read_history};
+use crate::voting::polls::{Meeting, Poll, local_day, read_history};
 use crate::voting::{documents, nominations, opening, rulings};
 use crate::{CommunityAccess, Context, Result};
 
@@ -69,6 +69,17 @@ pub fn review(
     poll: &Poll,
     options: ReviewOptions<'_>,
 ) -> Result<Vec<Concern>> {
+    let mut obligations = Obligations::load(ctx, poll)?;
+    obligations.add_notices(ctx, poll)?;
+    list_concerns(ctx, poll, &obligations, options)
+}
+
+pub(super) fn list_concerns(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    obligations: &Obligations,
+    options: ReviewOptions<'_>,
+) -> Result<Vec<Concern>> {
     if poll.phase() == Phase::Cancelled
         || poll.has_lapsed(ctx.now)
         || erasure::is_erased(ctx.conn, &poll.row.id)?
@@ -84,14 +95,18 @@ pub fn review(
         // step itself will refuse them.
         concerns.extend(find_date_concerns(poll, &history, options.meeting).unwrap_or_default());
         concerns.extend(find_holiday_concerns(ctx, poll, &history, options.meeting)?);
-        for required in notices::list_required_notices(ctx, poll)? {
+        for required in obligations.list_valid_notices() {
             concerns.extend(find_notice_concern(poll, &history, required, ctx.now)?);
         }
         concerns.extend(find_delivery_concern(ctx, options.reader, poll)?);
         concerns.extend(find_officer_concern(ctx, poll)?);
     }
 
-    concerns.extend(find_namesake_concern(ctx, poll)?);
+    // In a draft, namesakes block the very next step, so they need no warning.
+    if poll.phase() != Phase::Draft && obligations.roll.namesakes > 0 {
+        let finding = Finding::NamesakesUnanswered(obligations.roll.namesakes);
+        concerns.push(Concern::for_step(WarnedStep::Announce, finding));
+    }
     concerns.extend(find_place_concerns(ctx, poll)?);
     concerns.extend(find_trustee_concerns(ctx, poll)?);
     concerns.extend(find_title_concern(ctx, poll)?);
@@ -137,26 +152,6 @@ fn find_delivery_concern(
         Concern { finding: Finding::Undelivered(count), step: None, due, is_overdue: false }
     };
     Ok((count > 0).then_some(concern))
-}
-
-/// Warns if namesakes have appeared on the published roll, because they will stop the announcement.
-fn find_namesake_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    if poll.phase() == Phase::Draft || poll.phase() >= Phase::Announced {
-        return Ok(None);
-    }
-
-    let count = count_unanswered_namesakes(ctx, poll)?;
-    let finding = Finding::NamesakesUnanswered(count);
-    Ok((count > 0).then_some(Concern::for_step(WarnedStep::Announce, finding)))
-}
-
-/// Counts the unresolved cases of owners with the same name that affect this poll.
-pub(crate) fn count_unanswered_namesakes(ctx: &mut Context<'_>, poll: &Poll) -> Result<usize> {
-    let Some(version) = find_effective_version(ctx, poll)? else { return Ok(0) };
-    if erasure::is_erased(ctx.conn, &version)? {
-        return Ok(0);
-    }
-    Ok(namesakes::summarize(ctx, &poll.row.community_id, &version, &poll.scope)?.unanswered.len())
 }
 
 /// Warns if the count depends on a single person, or on a candidate. Applies only while the
@@ -312,7 +307,7 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
 
 /// Checks the nomination deadline and, before the announcement, the voting dates (from `meeting`,
 /// or else from the plan).
-fn find_date_concerns(
+pub(crate) fn find_date_concerns(
     poll: &Poll,
     history: &History,
     meeting: Option<Meeting>,
@@ -425,11 +420,11 @@ pub(crate) fn find_posting_day(
 fn find_notice_concern(
     poll: &Poll,
     history: &History,
-    required: RequiredNotice,
+    required: &RequiredNotice,
     now: Timestamp,
 ) -> Result<Option<Concern>> {
-    let RequiredNotice { kind, phase, status } = required;
-    let finding = match status {
+    let RequiredNotice { kind, phase, .. } = *required;
+    let finding = match required.status.clone() {
         PostingStatus::Unwritten | PostingStatus::Draft => Finding::NoticeUnwritten(kind),
         PostingStatus::Unposted { missing, .. } => Finding::NoticeUnposted(kind, missing),
         PostingStatus::Posted(since) => {
@@ -455,13 +450,7 @@ fn find_period_concern(
     since: Timestamp,
 ) -> Result<Option<Concern>> {
     let rules = poll.rules.rules();
-    let period = match kind.period() {
-        Some(LegalPeriod::Roll) => rules.roll_publish_days.value,
-        Some(LegalPeriod::Candidates) => rules.candidate_publish_days.value,
-        Some(LegalPeriod::Notice) => rules.notice_days.value,
-        Some(LegalPeriod::ResultComment) => rules.result_comment_days.value,
-        _ => return Ok(None),
-    };
+    let Some(period) = period::length(kind, rules) else { return Ok(None) };
 
     let next_phase_date =
         history.reached.iter().find(|(reached, _)| **reached > phase).map(|(_, day)| *day);

@@ -6,9 +6,12 @@ use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::plan::Stage;
+use yepiao_flows::Refusal;
+use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::review::{Concern, WarnedStep};
 
 use crate::Rfc3339;
+use crate::http::problem;
 use crate::state::clock::to_rfc3339;
 use crate::views::polls::BilingualText;
 
@@ -106,4 +109,14 @@ impl From<Concern> for StepWarning {
             overdue: is_overdue,
         }
     }
+}
+
+/// Returns the code and the words of a refusal that blocks this poll's next step.
+pub fn describe_blocker(poll: &Poll, refusal: Refusal) -> (&'static str, BilingualText) {
+    let (code, messages) = problem::describe_refusal(refusal);
+    let explanation = match refusal {
+        Refusal::Course(refusal) => polls::explanation(poll, refusal),
+        _ => None,
+    };
+    (code, explanation.map_or(messages, |explanation| explanation.messages).into())
 }

@@ -3,18 +3,17 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_assembly::course::{LegalPeriod, Obstacle, Phase};
-use yepiao_flows::voting::casting::turnout::Turnout;
+use yepiao_flows::voting::obligations::UpcomingStep;
 use yepiao_flows::voting::polls::{AnnouncementDay, CalendarPlan, Milestone, Poll};
 use yepiao_flows::voting::repeat::{self, Repeat};
-use yepiao_flows::voting::review::ReviewOptions;
-use yepiao_flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
-use yepiao_flows::voting::{polls, review, timeline};
+use yepiao_flows::voting::timeline::Timeline;
+use yepiao_flows::voting::{polls, timeline};
 use yepiao_flows::{Permission, Refusal};
 use yepiao_server::http::problem_hints::find_hint;
-use yepiao_server::http::{problem, reply};
+use yepiao_server::http::reply;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
-use yepiao_server::views::plan::{PlanStage, StepWarning};
+use yepiao_server::views::plan::{PlanStage, StepWarning, describe_blocker};
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::{
     Access, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router, StaffCall,
@@ -210,13 +209,7 @@ struct Blocker {
 
 impl Blocker {
     fn from_refusal(poll: &Poll, refusal: Refusal) -> Self {
-        let (code, messages) = problem::describe_refusal(refusal);
-        let explanation = match refusal {
-            Refusal::Course(refusal) => polls::explanation(poll, refusal),
-            _ => None,
-        };
-
-        let words = explanation.map_or(messages, |explanation| explanation.messages).into();
+        let (code, words) = describe_blocker(poll, refusal);
         let hint = find_hint(code).map(BilingualText::from);
         Self { code, words, hint, period: None, until: None, can_be_set_aside: false }
     }
@@ -279,10 +272,10 @@ fn show_next_steps(
 
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let Timeline { milestones, next, progress: phase_progress, plan } =
-            timeline::load_timeline(ctx, access, &poll, intended)?;
+        let Timeline { milestones, next, voting, count, plan, warnings } =
+            timeline::load_timeline(ctx, access, &poll, intended, service.web_origin())?;
 
-        let calls = list_calls(ctx, &poll, next.as_ref(), phase_progress.as_ref())?;
+        let calls = list_calls(ctx, &poll, next.as_ref(), count.as_ref())?;
 
         let to_view = |milestone: Milestone| TimelineMilestone {
             state: milestone.phase,
@@ -291,41 +284,21 @@ fn show_next_steps(
         };
         let milestones = milestones.into_iter().map(to_view).collect();
 
-        let (voting, counting) = match phase_progress {
-            Some(PhaseProgress::Voting(voting)) => {
-                let Turnout { took_part, entitled } = voting.turnout;
-                let extend_until = poll.find_extension_limit().map(to_rfc3339);
-                let progress = VotingProgress {
-                    took_part: took_part.into(),
-                    entitled: entitled.into(),
-                    needed: voting.required_turnout.into(),
-                    estimate: voting.estimate.as_ref().map(TurnoutEstimate::from),
-                    area_is_rounded: voting.is_area_rounded,
-                    extend_until,
-                };
-                (Some(progress), None)
-            }
-            Some(PhaseProgress::Counting {
-                papers_pending: papers_open,
-                entries_until,
-                required_trustee_count: trustees,
-                signed_count: signed,
-                submitted_count: shared,
-            }) => {
-                let entries_until = entries_until.map(to_rfc3339);
-                (
-                    None,
-                    Some(CountingProgress {
-                        papers_open,
-                        entries_until,
-                        trustees_needed: trustees,
-                        signed,
-                        shared,
-                    }),
-                )
-            }
-            None => (None, None),
-        };
+        let voting = voting.map(|voting| VotingProgress {
+            took_part: voting.turnout.took_part.into(),
+            entitled: voting.turnout.entitled.into(),
+            needed: voting.required_turnout.into(),
+            estimate: voting.estimate.as_ref().map(TurnoutEstimate::from),
+            area_is_rounded: voting.is_area_rounded,
+            extend_until: poll.find_extension_limit().map(to_rfc3339),
+        });
+        let counting = count.map(|count| CountingProgress {
+            papers_open: count.papers_pending,
+            entries_until: count.entries_until.map(to_rfc3339),
+            trustees_needed: count.required_trustee_count,
+            signed: count.signed_count,
+            shared: count.submitted.len(),
+        });
 
         let next = next.map(|next| NextStep::new(&poll, next));
         let CalendarPlan { stages, voting: proposed } = plan;
@@ -335,17 +308,7 @@ fn show_next_steps(
             closes: to_rfc3339(Timestamp::from_millis(period.closes)),
         });
 
-        let options = ReviewOptions {
-            meeting: None,
-            origin: Some(service.web_origin()),
-            reader: Some(access),
-        };
-        let findings = if access.has_permission(Permission::SeeFiling) {
-            review::review(ctx, &poll, options)?
-        } else {
-            Vec::new()
-        };
-        let warnings = findings.into_iter().map(StepWarning::from).collect();
+        let warnings = warnings.into_iter().map(StepWarning::from).collect();
 
         let state = poll.phase();
         let stops = milestones;

@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use yepiao_crypto::hash::Digest;
-use yepiao_election::package::Part;
 use yepiao_election::roll::{Finding, MaskedVoter, masked_name};
 use yepiao_store::Timestamp;
 use yepiao_store::ids::{AccountId, CommunityId, OwnerId, RollId};
@@ -49,7 +48,7 @@ pub struct OverlapDecision {
 
 /// The overlaps of a version, without decisions. A version never changes, so they are kept in
 /// memory.
-struct FoundOverlaps(Vec<Overlap>);
+pub(crate) struct FoundOverlaps(pub(crate) Vec<Overlap>);
 
 impl Cached for FoundOverlaps {
     fn size_in_bytes(&self) -> usize {
@@ -59,7 +58,7 @@ impl Cached for FoundOverlaps {
 }
 
 /// All overlaps of a roll, ordered by voter.
-pub fn list(
+fn list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored: &StoredRoll,
@@ -75,36 +74,33 @@ pub fn page(
     offset: usize,
     limit: usize,
 ) -> Result<Vec<Overlap>> {
-    let found = load_cached_overlaps(ctx, access.community(), id, &[])?;
+    let found = load_cached_overlaps(ctx, access.community(), id)?;
     add_decisions(ctx, access, found.0.iter().skip(offset).take(limit).cloned().collect())
 }
 
-/// Lists the undecided overlaps in a scope, which block the roll's publication and the announcement.
-pub(crate) fn list_undecided(
+/// Selects the undecided overlaps, which block the roll's publication and the announcement.
+pub(crate) fn select_undecided(
     ctx: &mut Context<'_>,
     community: &CommunityId,
-    id: &RollId,
-    scope: &[Part],
+    found: &[Overlap],
 ) -> Result<Vec<Overlap>> {
-    let found = load_cached_overlaps(ctx, community, id, scope)?;
     let decided: BTreeSet<String> =
         roll_overlap::all(ctx.conn, community)?.into_iter().map(|row| row.pair).collect();
-    Ok(found.0.iter().filter(|overlap| !decided.contains(&overlap.pair)).cloned().collect())
+    Ok(found.iter().filter(|overlap| !decided.contains(&overlap.pair)).cloned().collect())
 }
 
 fn load_cached_overlaps(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     id: &RollId,
-    scope: &[Part],
 ) -> Result<Arc<FoundOverlaps>> {
     roll::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, id)?;
 
     let cache: &Cache = ctx.cache;
-    cache.get_or_load(&format!("{id} {scope:?}"), || {
+    cache.get_or_load(id, || {
         let _slot = ROLL_LOADS.wait();
-        find_overlaps(&version::open_part(ctx, community, id, scope)?).map(FoundOverlaps)
+        find_overlaps(&version::open_part(ctx, community, id, &[])?).map(FoundOverlaps)
     })
 }
 
@@ -133,7 +129,7 @@ fn add_decisions(
         .collect())
 }
 
-fn find_overlaps(stored: &StoredRoll) -> Result<Vec<Overlap>> {
+pub(crate) fn find_overlaps(stored: &StoredRoll) -> Result<Vec<Overlap>> {
     let mut overlaps = Vec::new();
     for finding in stored.roll.findings() {
         let Finding::PartialOverlap { voters, shared } = finding else { continue };

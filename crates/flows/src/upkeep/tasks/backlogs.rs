@@ -3,7 +3,7 @@
 //! A subdistrict office may ask this for 200 communities at once, so it uses only database counts
 //! and loads no roll or package.
 
-use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::course::{Actor, LegalPeriod, Phase};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::plan::Stage;
 use yepiao_store::accounts::community::Community;
@@ -26,11 +26,12 @@ use crate::upkeep::retention;
 use crate::voting::casting::requests;
 use crate::voting::doors::{register, visits};
 use crate::voting::enrolments::queue;
-use crate::voting::notices::{self, PostingStatus, RequiredNotice};
+use crate::voting::notices::PostingStatus;
+use crate::voting::obligations::{Obligations, try_opening};
 use crate::voting::paper::closing;
 use crate::voting::polls::{self, Poll};
-use crate::voting::{ties, timeline};
-use crate::{Context, Explanation, Refusal, Result};
+use crate::voting::ties;
+use crate::{Context, Refusal, Result};
 
 /// Maximum number of polls per community.
 const MAX_POLLS_PER_COMMUNITY: i64 = 200;
@@ -137,14 +138,13 @@ pub struct PollBacklogs {
     pub poll: Poll,
     /// When the current legal period or the nomination period ends.
     pub until: Option<Timestamp>,
-    /// What prevents the voting from beginning at its announced time, with explanations for this
-    /// poll.
-    pub opening_blockers: Vec<(Refusal, Option<Explanation>)>,
+    /// What keeps voting from starting on time. Empty if the whole community's work is counted.
+    pub opening_blockers: Vec<Refusal>,
     pub tasks: Vec<Backlog>,
     /// The caller's roles in this poll.
     pub(super) access: CommunityAccess,
-    /// Empty if the caller may not post notices.
-    pub(super) required_notices: Vec<RequiredNotice>,
+    /// Only the notices, unless the whole community's work is counted.
+    pub(super) obligations: Obligations,
     pub(super) duties: Vec<OpenDuty>,
 }
 
@@ -435,12 +435,13 @@ fn load_poll(
         );
     }
 
-    let explain = |refusal: Refusal| match refusal {
-        Refusal::Course(course) => (refusal, polls::explanation(&poll, course)),
-        _ => (refusal, None),
-    };
-    let opening_blockers: Vec<_> =
-        timeline::list_opening_blockers(ctx, &poll)?.into_iter().map(explain).collect();
+    let mut obligations = Obligations::default();
+    let mut opening_blockers = Vec::new();
+    if scope == WorkScope::Community {
+        obligations = Obligations::load(ctx, &poll)?;
+    } else if poll.phase() == Phase::Announced {
+        opening_blockers = try_opening(ctx, &poll, Actor::Schedule)?.list_blockers();
+    }
     if access.has_permission(Permission::Conduct) {
         tasks.add(
             BacklogKind::OpeningBlocked,
@@ -457,19 +458,12 @@ fn load_poll(
         tasks.add(BacklogKind::Nominations, task::nomination_backlog(ctx.conn, id)?);
     }
 
-    let required_notices = if access.has_permission(Permission::PostNotices) {
-        notices::list_required_notices(ctx, &poll)?
-    } else {
-        Vec::new()
-    };
+    if access.has_permission(Permission::PostNotices) {
+        obligations.add_notices(ctx, &poll)?;
+    }
     let count = |predicate: fn(&PostingStatus) -> bool| {
-        i64::try_from(
-            required_notices
-                .iter()
-                .filter(|required_notice| predicate(&required_notice.status))
-                .count(),
-        )
-        .unwrap_or(i64::MAX)
+        let notices = obligations.list_valid_notices().filter(|notice| predicate(&notice.status));
+        i64::try_from(notices.count()).unwrap_or(i64::MAX)
     };
     if access.has_permission(Permission::Prepare) {
         tasks.add(
@@ -530,7 +524,7 @@ fn load_poll(
         opening_blockers,
         tasks: tasks.0,
         access: poll_access,
-        required_notices,
+        obligations,
         duties,
     })
 }

@@ -18,10 +18,9 @@ use crate::voting::casting::insight::Insight;
 use crate::voting::casting::request_states;
 use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::doors::register;
-use crate::voting::paper::closing;
 use crate::voting::polls;
 use crate::voting::team;
-use crate::voting::timeline::{self, PhaseProgress, VotingProgress};
+use crate::voting::timeline::VotingProgress;
 use crate::{Context, Result};
 
 /// How many days before the last day of voting to suggest an extension, if turnout is below two
@@ -58,7 +57,7 @@ fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>>
     }
 }
 
-/// Warns after voting that turnout is below two thirds, once the boxes have been emptied.
+/// Warns after voting that turnout is below two thirds. The boxes must have been emptied.
 pub(super) fn warn_of_shortfall(
     ctx: &mut Context<'_>,
     facts: &PollFacts<'_>,
@@ -69,10 +68,6 @@ pub(super) fn warn_of_shortfall(
     let Some([zh, en]) = describe_shortfall(least_participation(entitled), took_part) else {
         return Ok(None);
     };
-
-    if closing::envelope_deadline(ctx, poll)?.is_some() {
-        return Ok(None);
-    }
 
     Ok(Some([
         format!("参与的业主离三分之二还差 {zh}。不够也要计票、公布，以后才能重新表决。"),
@@ -132,14 +127,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     let due = find_readiness_day(poll)?;
     // The number of voters who can stay away without turnout falling below two thirds.
     let mut spare_count = usize::MAX;
-    if poll.phase() == Phase::Open
-        && let Some(PhaseProgress::Voting(VotingProgress {
-            turnout,
-            required_turnout,
-            estimate,
-            ..
-        })) = timeline::load_phase_progress(ctx, &facts.counted.access, poll)?
-    {
+    if let Some(&VotingProgress { turnout, required_turnout, ref estimate, .. }) = facts.turnout {
         let estimate = estimate.as_ref();
         let took_part = estimate.map_or(turnout.took_part, |estimate| estimate.took_part);
         if !required_turnout.within(took_part) {

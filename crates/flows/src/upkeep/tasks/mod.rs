@@ -6,7 +6,8 @@
 //! displays parts of this list and never calculates deadlines itself.
 //!
 //! [`backlogs`] counts the pending items, which is all that `GET /api/v1/work` returns. The other
-//! modules add dates, wording and order.
+//! modules add dates, wording and order, to those counts and to each poll's
+//! [obligations](crate::voting::obligations).
 
 mod backlog_words;
 pub mod backlogs;
@@ -70,6 +71,7 @@ use crate::upkeep::tasks::backlogs::{CommunityBacklogs, WorkScope};
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::voting::polls::propose_voting_year;
+use crate::voting::timeline::load_voting_progress;
 use crate::{CommunityAccess, Context, Permission, Result};
 
 /// Maximum number of completed duties to list.
@@ -128,12 +130,19 @@ pub fn load(
     let mut failed_polls = Vec::new();
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
+        let turnout = load_voting_progress(ctx, &counted.access, &counted.poll)?;
         tasks.extend(rulings::list_ruling_tasks(ctx, &counted.access, &counted.poll)?);
 
         // A ruling makes a filed poll active again, but must not bring back its old tasks.
         let is_filed = counted.poll.phase() == Phase::Filed;
         if !is_filed {
-            tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
+            tasks.extend(polls::list_poll_tasks(
+                ctx,
+                counted,
+                turnout.as_ref(),
+                &open_duties,
+                is_recalled,
+            )?);
         }
         tasks.extend(confirmations::list_tasks(ctx, &counted.access, &counted.poll)?);
 
@@ -153,7 +162,7 @@ pub fn load(
         // A poll that reached no decision needs no filing, so it ends with its objection period.
         let has_ended = counted.poll.has_ended() && counted.poll.has_decided_nothing();
         if !has_ended || tasks.iter().any(|task| task.poll.as_ref() == Some(&counted.poll.row.id)) {
-            running_polls.push(running::describe_poll(ctx, counted, today, is_recalled)?);
+            running_polls.push(running::describe_poll(ctx, counted, turnout, today, is_recalled)?);
         }
     }
     running_polls

@@ -16,27 +16,26 @@ use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::roles::Role;
 use crate::governance::duties::OpenDuty;
-use crate::owners::rolls::{self, official_totals, overlaps};
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::candidates::find_empty_list_task;
 use crate::upkeep::tasks::papers::warn_about_unrecorded_envelopes;
 use crate::upkeep::tasks::polls::{
-    PollFacts, find_duty, find_preparation_deadline, find_question_task, find_readiness_day,
-    mark_urgent_during_voting,
+    MIN_TELLERS, PollFacts, find_duty, find_preparation_deadline, find_question_task,
+    find_readiness_day, mark_urgent_during_voting,
 };
 use crate::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
-use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words};
+use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words, roll};
 use crate::voting::disclosure::caveats;
 use crate::voting::filing::{self, FilingWait};
+use crate::voting::obligations::CountProgress;
 use crate::voting::polls::{self, Poll};
-use crate::voting::timeline::{self, PhaseProgress};
-use crate::voting::{nominations, review, rulings, ties};
-use crate::{Context, Error, Permission, Refusal, Result};
+use crate::voting::team::{self, Member, MemberState};
+use crate::voting::{nominations, review, ties};
+use crate::{Context, Permission, Refusal, Result};
 
 /// Results become final automatically. A task appears only if that has not happened within this
 /// long.
 const FINAL_GRACE: TimeDelta = TimeDelta::minutes(15);
-const MIN_TELLERS: usize = 2;
 
 /// Lists the chair's next step or its missing prerequisites.
 pub(super) fn list_next_step_tasks(
@@ -45,99 +44,72 @@ pub(super) fn list_next_step_tasks(
 ) -> Result<Vec<Task>> {
     let poll = facts.poll;
     Ok(match poll.phase() {
-        Phase::Draft => Vec::from_iter(find_draft_task(ctx, facts)?),
+        Phase::Draft => Vec::from_iter(find_draft_task(facts)),
         Phase::RollPublished | Phase::CandidatesPublished => {
             Vec::from_iter(find_task_after_period(ctx, facts)?)
         }
         Phase::Nominating => Vec::from_iter(find_nomination_task(ctx, facts)?),
-        Phase::Announced | Phase::Open => find_opening_task(facts, ctx.now)?
-            .into_iter()
-            .chain(find_teller_task(ctx, facts)?)
-            .collect(),
+        Phase::Announced | Phase::Open => {
+            find_opening_task(poll, &facts.blockers, facts.history.is_none(), ctx.now)?
+                .into_iter()
+                .chain(find_teller_task(ctx, facts)?)
+                .collect()
+        }
         Phase::Closed => Vec::from_iter(find_count_task(ctx, facts)?),
-        Phase::Counted => Vec::from_iter(
-            find_publishing_task(poll, facts.duties).filter(|_| !facts.is_step_blocked()),
-        ),
+        Phase::Counted if is_step_due(ctx, facts)? => {
+            vec![build_publishing_task(poll, facts.duties)]
+        }
         Phase::Published | Phase::Final => list_result_tasks(ctx, facts)?,
-        Phase::Filed | Phase::Cancelled => Vec::new(),
+        Phase::Counted | Phase::Filed | Phase::Cancelled => Vec::new(),
     })
 }
 
 /// Warns if voting is planned to end after the preparatory group's deadline, so that the group can
 /// request an extension well before the announcement.
 pub(super) fn describe_group_limit(facts: &PollFacts<'_>) -> Option<Text<String>> {
-    let history = facts.history.as_ref().filter(|history| history.voting.is_none())?;
-    let planner = Planner::new(facts.poll.rules.rules());
-    let limit = planner.group_limit(history.formed?).ok()?;
-    let last_day =
-        planner.plan(history).ok()?.into_iter().find(|stage| stage.phase == Phase::Open)?.until?;
+    let concerns = review::find_date_concerns(facts.poll, facts.history.as_ref()?, None).ok()?;
+    let concern = concerns.iter().find(|one| matches!(one.finding, Finding::GroupLimit(_)))?;
 
-    let [zh, en] = Finding::GroupLimit(limit).words();
-    (last_day > limit).then(|| {
-        [
-            format!("照现在的日程，{zh}，请先问街道能否延长。"),
-            format!("{en}. Ask the subdistrict office for more time."),
-        ]
-    })
+    let [zh, en] = concern.finding.words();
+    Some([
+        format!("照现在的日程，{zh}，请先问街道能否延长。"),
+        format!("{en}. Ask the subdistrict office for more time."),
+    ])
 }
 
-fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let poll = facts.poll;
-    let access = &facts.counted.access;
-    // If there is no roll, the community already has a task to import one.
-    let Some(version) = rolls::latest(ctx, access.community())? else { return Ok(None) };
-    if version.parking_as_area != poll.rules.rules().parking_as_area.value {
-        return Ok(Some(words::IMPORT_AGAIN.build()));
-    }
-    if !official_totals::is_complete(ctx, &version)? {
-        return Ok(Some(words::COMPLETE_ROLL.build()));
-    }
-    if facts.is_step_blocked() || polls::check_no_gaps(poll).is_err() {
-        return Ok(None);
+fn find_draft_task(facts: &PollFacts<'_>) -> Option<Task> {
+    let faults = &facts.counted.obligations.roll;
+    if let Some(task) = roll::find_import_task(faults) {
+        return Some(task);
     }
 
-    match polls::check_may_start(ctx, poll) {
-        // The timeline shows the reason.
-        Err(Error::Explained(..)) => return Ok(None),
-        checked => checked?,
+    match facts.blockers.first() {
+        _ if facts.is_step_premature() => None,
+        None => Some(words::PUBLISH_ROLL.build().with_step(StepAction::PublishRoll)),
+        Some(Refusal::ScopeEmpty | Refusal::NamesakesUnanswered) => roll::find_voter_task(faults),
+        Some(Refusal::OverlapsUndecided) => {
+            Some(words::DECIDE_OVERLAPS.build().with_count(faults.overlaps.len()))
+        }
+        // The community's tasks and the task for the questions cover the other blockers.
+        Some(_) => None,
     }
-
-    let undecided =
-        match overlaps::list_undecided(ctx, access.community(), &version.id, &poll.scope) {
-            // The roll was erased.
-            Err(Error::Refused(_)) => return Ok(None),
-            undecided => undecided?.len(),
-        };
-    let namesakes = review::count_unanswered_namesakes(ctx, poll)?;
-
-    Ok(Some(match undecided {
-        _ if polls::has_empty_part(ctx, poll, &version.id)? => words::CORRECT_SCOPE.build(),
-        // Merging namesakes changes which voters overlap.
-        _ if namesakes > 0 => words::CHECK_NAMESAKES.build().with_count(namesakes),
-        0 => words::PUBLISH_ROLL.build().with_step(StepAction::PublishRoll),
-        count => words::DECIDE_OVERLAPS.build().with_count(count),
-    }))
 }
 
-/// Whether the legal period of the poll's phase ended before `at`. If the year's holidays are
-/// unknown, the provisional schedule is used.
-fn is_period_over(
-    ctx: &mut Context<'_>,
-    facts: &PollFacts<'_>,
-    period: LegalPeriod,
-    at: Timestamp,
-) -> Result<bool> {
-    if facts.history.is_none() {
+/// Whether to offer the next step. If the year's holidays are unknown, the provisional schedule
+/// says when the period is over. A newer roll is dealt with at the announcement itself.
+fn is_step_due(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<bool> {
+    let is_undated =
+        |refusal: &Refusal| matches!(refusal, Refusal::Course(CourseRefusal::Calendar(_)));
+    let is_passable = |refusal: &Refusal| is_undated(refusal) || *refusal == Refusal::NewerRoll;
+    if facts.is_step_premature() || !facts.blockers.iter().all(is_passable) {
+        return Ok(false);
+    }
+    if !facts.blockers.iter().any(is_undated) {
         return Ok(true);
     }
-    if let Some(end) = facts.poll.period_end(period) {
-        return Ok(end <= at);
-    }
 
-    let stage = polls::plan_calendar(ctx, facts.poll)?
-        .stages
-        .into_iter()
-        .find(|stage| stage.phase == facts.poll.phase());
+    let stages = polls::plan_calendar(ctx, facts.poll)?.stages;
+    let stage = stages.into_iter().find(|stage| stage.phase == facts.poll.phase());
     Ok(stage.and_then(|stage| stage.until).is_none_or(|until| until < facts.today))
 }
 
@@ -145,7 +117,7 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
     let poll = facts.poll;
     let now = ctx.now;
     let has_candidates = poll.phase() == Phase::CandidatesPublished;
-    if has_candidates && nominations::differs_from_published(ctx, poll)? {
+    if facts.blockers.contains(&Refusal::CandidatesChanged) {
         if let Some(task) = find_empty_list_task(ctx, poll)? {
             return Ok(Some(task));
         }
@@ -161,46 +133,45 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
         return Ok(Some(Task { hint, stakes, ..words::PUBLISH_CANDIDATES.build() }));
     }
 
-    let period = if has_candidates { LegalPeriod::Candidates } else { LegalPeriod::Roll };
-    if facts.is_step_blocked() || !is_period_over(ctx, facts, period, now)? {
+    if !is_step_due(ctx, facts)? {
         return Ok(None);
     }
 
     let task = if poll.election().is_some() && !has_candidates {
-        Some(words::OPEN_NOMINATION.build().with_step(StepAction::OpenNomination))
+        words::OPEN_NOMINATION.build().with_step(StepAction::OpenNomination)
+    } else if find_question_task(facts).is_some() {
+        return Ok(None);
+    } else if facts.blockers.contains(&Refusal::NewerRoll) {
+        words::PUBLISH_NEWER_ROLL.build()
     } else {
-        find_question_task(poll)
-            .is_none()
-            .then(|| words::ANNOUNCE.build().with_step(StepAction::Announce))
+        words::ANNOUNCE.build().with_step(StepAction::Announce)
     };
 
+    let period = if has_candidates { LegalPeriod::Candidates } else { LegalPeriod::Roll };
     let waits_since = poll
         .period_end(period)
         .filter(|end| *end <= now)
         .map(|end| polls::local_day(poll, end))
         .transpose()?;
-    Ok(task.map(|task| Task { waits_since, ..task }))
+    Ok(Some(Task { waits_since, ..task }))
 }
 
 fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
     if let Some(task) = find_empty_list_task(ctx, facts.poll)? {
         return Ok(Some(task));
     }
-    if facts.is_nomination_running()
-        || facts.is_step_blocked()
-        || facts.has_backlog(BacklogKind::Nominations)
-    {
-        return Ok(None);
-    }
+    let template = match facts.blockers.as_slice() {
+        _ if facts.is_nomination_running() || facts.is_step_premature() => return Ok(None),
+        [] => words::PUBLISH_CANDIDATES,
+        [Refusal::Course(CourseRefusal::NoCandidates)]
+            if nominations::count_forms(ctx, facts.poll)?.waiting == 0 =>
+        {
+            words::FIND_CANDIDATES
+        }
+        _ => return Ok(None),
+    };
 
-    let (candidates, _) = nominations::preview_candidates(ctx, facts.poll)?;
-    if candidates.is_empty() && nominations::count_forms(ctx, facts.poll)?.waiting > 0 {
-        return Ok(None);
-    }
-
-    let mut task =
-        if candidates.is_empty() { words::FIND_CANDIDATES } else { words::PUBLISH_CANDIDATES }
-            .build();
+    let mut task = template.build();
     if nominations::has_copied_nominations(ctx, facts.poll)? {
         let words = [
             "有的报名是从上一次带过来的，请先问问他们是不是还参选。",
@@ -213,11 +184,7 @@ fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<
 }
 
 /// Returns the task for the first preparation step in `missing`.
-pub(super) fn find_preparation_task(
-    poll: &Poll,
-    missing: &[Refusal],
-    now: Timestamp,
-) -> Result<Option<Task>> {
+fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Timestamp) -> Result<Option<Task>> {
     let in_order = [
         (Refusal::TrusteesUnnamed, words::NAME_TRUSTEES),
         (Refusal::VotersNotFrozen, words::LOCK_VOTERS),
@@ -343,29 +310,29 @@ fn find_late_start_task(poll: &Poll, now: Timestamp) -> Result<Option<Task>> {
     ))
 }
 
-fn find_opening_task(facts: &PollFacts<'_>, now: Timestamp) -> Result<Option<Task>> {
-    let poll = facts.poll;
-    let blockers = &facts.counted.opening_blockers;
-    let missing: Vec<Refusal> = blockers.iter().map(|(refusal, _)| *refusal).collect();
-    if let Some(task) = find_preparation_task(poll, &missing, now)? {
+/// Returns the task for whatever keeps voting from starting automatically.
+pub(super) fn find_opening_task(
+    poll: &Poll,
+    blockers: &[Refusal],
+    is_rehearsal: bool,
+    now: Timestamp,
+) -> Result<Option<Task>> {
+    if let Some(task) = find_preparation_task(poll, blockers, now)? {
         return Ok(Some(task));
     }
     if let Some(task) = find_late_start_task(poll, now)? {
         return Ok(Some(task));
     }
 
-    let Some((refusal, explanation)) = blockers.first() else { return Ok(None) };
-    let is_unposted = *refusal == Refusal::Course(CourseRefusal::NoticeNotPosted);
+    let Some(&Refusal::Course(refusal)) = blockers.first() else { return Ok(None) };
+    let is_unposted = refusal == CourseRefusal::NoticeNotPosted;
     // The notice has its own task.
-    if is_unposted && facts.history.is_some() {
+    if is_unposted && !is_rehearsal {
         return Ok(None);
     }
 
     let can_be_waived = is_unposted
-        || matches!(
-            refusal,
-            Refusal::Course(CourseRefusal::PeriodRuns { .. } | CourseRefusal::Calendar(_))
-        );
+        || matches!(refusal, CourseRefusal::PeriodRuns { .. } | CourseRefusal::Calendar(_));
     let mut task = words::DECIDE_OPENING.build().with_due(find_preparation_deadline(poll)?);
     if poll.find_late_notice(now).is_some() {
         let words = [
@@ -375,14 +342,17 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Timestamp) -> Result<Option<Tas
         task.details.push(words.map(str::to_owned));
     }
 
-    let hint = explanation
-        .as_ref()
-        .map_or_else(|| task.hint.clone(), |explanation| explanation.messages.clone());
+    let hint = polls::explanation(poll, refusal)
+        .map_or_else(|| task.hint.clone(), |explanation| explanation.messages);
     Ok(Some(Task { hint, step: can_be_waived.then_some(StepAction::Open), ..task }))
 }
 
 fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    if polls::list_serving_tellers(ctx, facts.poll)?.len() >= MIN_TELLERS {
+    // A colleague on the team becomes a teller by joining, and has a task of their own until then.
+    let is_invited = |member: &&Member| member.state == MemberState::Invited;
+    if facts.missing_tellers == 0
+        || facts.missing_tellers <= team::list(ctx, facts.poll)?.iter().filter(is_invited).count()
+    {
         return Ok(None);
     }
 
@@ -418,16 +388,14 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
         return Ok(None);
     }
 
-    let mut task = match timeline::load_counting_progress(ctx, facts.poll)? {
-        Some(PhaseProgress::Counting { entries_until: Some(until), .. }) => {
-            warn_about_unrecorded_envelopes(words::CALL_TELLERS.build(), facts.poll, until)
+    let mut task = match &facts.counted.obligations.count {
+        Some(CountProgress { entries_until: Some(until), .. }) => {
+            let task = set_count_wait(words::CALL_TELLERS.build(), facts.poll)?;
+            return Ok(Some(warn_about_unrecorded_envelopes(task, facts.poll, *until)));
         }
-        Some(PhaseProgress::Counting { papers_pending: true, .. }) => words::CALL_TELLERS.build(),
-        Some(PhaseProgress::Counting { submitted_count, required_trustee_count, .. })
-            if submitted_count < required_trustee_count =>
-        {
-            words::CALL_TRUSTEES.build()
-        }
+        Some(count) if count.papers_pending => words::CALL_TELLERS.build(),
+        Some(count) if count.lacks_shares() && count.is_tallied => words::CALL_TRUSTEES.build(),
+        Some(count) if count.lacks_shares() => words::FINISH_COUNT.build(),
         _ => return Ok(None),
     };
 
@@ -436,7 +404,7 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
 }
 
 /// Returns the task to publish the result, once the votes are counted.
-pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<Task> {
+pub(super) fn build_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Task {
     let deadline = find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due);
     let mut task =
         words::PUBLISH_RESULT.build().with_step(StepAction::PublishResult).with_deadline(deadline);
@@ -457,8 +425,7 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
         ];
         task.details.push(words.map(str::to_owned));
     }
-
-    (poll.phase() == Phase::Counted).then_some(task)
+    task
 }
 
 /// Returns the single task for filing a poll's result.
@@ -496,12 +463,9 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
 fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
     let poll = facts.poll;
     let mut tasks = Vec::new();
-    if poll.phase() == Phase::Published {
-        let earlier = ctx.now - FINAL_GRACE;
-        if !facts.is_step_blocked()
-            && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)?
-            && rulings::find_awaited(ctx, poll)?.is_none()
-        {
+    if poll.phase() == Phase::Published && is_step_due(ctx, facts)? {
+        let end = poll.period_end(LegalPeriod::ResultComment).filter(|_| facts.history.is_some());
+        if end.is_none_or(|end| end + FINAL_GRACE <= ctx.now) {
             tasks.push(words::MAKE_FINAL.build().with_step(StepAction::MakeFinal));
         }
     }

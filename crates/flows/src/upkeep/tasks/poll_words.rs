@@ -209,6 +209,22 @@ pub(super) const ANNOUNCE: Template = Template {
     },
 };
 
+pub(super) const PUBLISH_NEWER_ROLL: Template = Template {
+    wording: Wording {
+        title: [
+            "先公示新的名册，再发布会议公告",
+            "Publish the new roll before you announce the meeting",
+        ],
+        hint: [
+            "公示以后又导入了另一份名册。点“退回或取消”，退回草稿，再公布名册",
+            "Another roll has been imported. Under “Go back or cancel”, go back to the draft and publish it",
+        ],
+        button: ["去退回", "Go back"],
+        screen: Screen::Poll(""),
+    },
+    ..ANNOUNCE
+};
+
 pub(super) const NAME_TRUSTEES: Template = Template {
     kind: TaskKind::Todo(Todo::NameTrustees),
     area: Area::Poll,

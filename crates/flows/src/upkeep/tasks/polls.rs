@@ -30,9 +30,13 @@ use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{candidates, doors, next_step, papers, poll_words as words, seats};
 use crate::voting::casting::requests;
 use crate::voting::notices::{self, RequiredNotice};
+use crate::voting::obligations::UpcomingStep;
 use crate::voting::polls::{self, Poll};
-use crate::voting::{nominations, review, rulings};
-use crate::{Context, Error, Permission, Result};
+use crate::voting::timeline::VotingProgress;
+use crate::voting::{nominations, review};
+use crate::{Context, Error, Permission, Refusal, Result};
+
+pub(super) const MIN_TELLERS: usize = 2;
 
 /// The service never learns the choices, so it cannot print this list with the result notice.
 const POST_CHOICES: Text = [
@@ -57,6 +61,9 @@ const LATE_POSTING_NOTE: Text = [
     "现在贴仍然有效。公示期按贴好的日子算，贴得越晚，下一步就越晚。",
     "You can still post it now. The notice period runs from the day you post it, so the next step will be later too.",
 ];
+
+const AGENDA_REFUSALS: [Refusal; 4] =
+    [Refusal::AgendaBreaksRules, Refusal::PackageUnsound, Refusal::NotSmall, Refusal::PollTooLarge];
 
 /// Whether [`list_poll_tasks`] lists the duty.
 pub(super) const fn is_about_result(duty: Duty) -> bool {
@@ -97,6 +104,11 @@ pub(super) struct PollFacts<'f> {
     /// `None` in a rehearsal, which has no required notices or waiting periods.
     pub(super) history: Option<History>,
     pub(super) today: Date,
+    pub(super) turnout: Option<&'f VotingProgress>,
+    /// What blocks the next step.
+    pub(super) blockers: Vec<Refusal>,
+    /// How many more tellers the poll needs by now.
+    pub(super) missing_tellers: usize,
 }
 
 impl PollFacts<'_> {
@@ -112,12 +124,10 @@ impl PollFacts<'_> {
             .is_some_and(|day| self.today <= day)
     }
 
-    /// Whether the chair's next step is blocked by an unposted notice or an unanswered objection.
-    pub(super) fn is_step_blocked(&self) -> bool {
-        let is_missing =
-            |notice: &RequiredNotice| notice.phase == self.poll.phase() && !notice.is_posted();
+    /// Whether a notice or an objection should be dealt with first, even if the next step allows it.
+    pub(super) fn is_step_premature(&self) -> bool {
         self.has_backlog(BacklogKind::Objections)
-            || (self.history.is_some() && self.counted.required_notices.iter().any(is_missing))
+            || (self.history.is_some() && self.counted.obligations.awaits_notice(self.poll.phase()))
     }
 }
 
@@ -126,15 +136,27 @@ impl PollFacts<'_> {
 pub(super) fn list_poll_tasks(
     ctx: &mut Context<'_>,
     counted: &PollBacklogs,
+    turnout: Option<&VotingProgress>,
     duties: &[OpenDuty],
     is_recalled: bool,
 ) -> Result<Vec<Task>> {
     let poll = &counted.poll;
     let access = &counted.access;
-    let history = polls::read_history(ctx, poll)?;
-    let facts =
-        PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
     let sees_all_tasks = access.has_permission(Permission::SeeTerm);
+    let mut missing_tellers = 0;
+    if sees_all_tasks && matches!(poll.phase(), Phase::Announced | Phase::Open) {
+        missing_tellers = MIN_TELLERS.saturating_sub(polls::list_serving_tellers(ctx, poll)?.len());
+    }
+    let facts = PollFacts {
+        poll,
+        counted,
+        duties,
+        history: polls::read_history(ctx, poll)?,
+        today: polls::local_day(poll, ctx.now)?,
+        turnout,
+        blockers: counted.obligations.next.as_ref().map_or_default(UpcomingStep::list_blockers),
+        missing_tellers,
+    };
 
     let petition_note = facts
         .history
@@ -149,7 +171,7 @@ pub(super) fn list_poll_tasks(
         })]);
     }
 
-    let mut tasks = Vec::from_iter(find_question_task(poll));
+    let mut tasks = Vec::from_iter(find_question_task(&facts));
     tasks.extend(super::team::find_naming_task(ctx, &facts)?);
     if sees_all_tasks {
         tasks.extend(seats::find_seat_task(ctx, poll)?);
@@ -174,16 +196,17 @@ pub(super) fn list_poll_tasks(
         tasks.extend(candidates::find_shortage_task(poll));
     }
 
-    let doubts = if access.has_permission(Permission::SeeNominations) {
+    let is_list_blocked = facts.blockers.contains(&Refusal::NomineeInDoubt);
+    let may_have_doubts = is_list_blocked || poll.phase() >= Phase::Announced;
+    let doubts = if may_have_doubts && access.has_permission(Permission::SeeNominations) {
         nominations::list_doubts(ctx, poll)?
     } else {
         Vec::new()
     };
     tasks.extend(doubts.iter().map(|doubt| candidates::describe_doubt(doubt, poll.phase())));
 
-    let is_list_blocked = !doubts.is_empty() && poll.phase() < Phase::Announced;
     if sees_all_tasks && !is_list_blocked {
-        tasks.extend(super::roll::list_roll_tasks(ctx, &access.caller().account, poll)?);
+        tasks.extend(super::roll::list_roll_tasks(ctx, &facts)?);
         let has_pending_deliveries =
             tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
         for mut task in next_step::list_next_step_tasks(ctx, &facts)? {
@@ -198,7 +221,7 @@ pub(super) fn list_poll_tasks(
     super::team::warn_before_announcing(ctx, poll, &mut tasks)?;
     super::team::offer_canvassers(ctx, &facts, &mut tasks)?;
     super::team::add_key_task(ctx, &facts, &mut tasks)?;
-    if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
+    if missing_tellers == 0 {
         tasks.extend(papers::find_paper_task(ctx, &facts)?);
     }
     tasks.extend(papers::find_sealing_task(ctx, &facts)?);
@@ -270,34 +293,25 @@ fn find_question_fault(poll: &Poll) -> Option<Text> {
     }
 }
 
-pub(super) fn find_question_task(poll: &Poll) -> Option<Task> {
+pub(super) fn find_question_task(facts: &PollFacts<'_>) -> Option<Task> {
+    let poll = facts.poll;
     if poll.phase() >= Phase::Announced {
         return None;
     }
 
+    let refusal = facts.blockers.iter().find(|refusal| AGENDA_REFUSALS.contains(refusal));
     let fault = find_question_fault(poll).map(|fault| fault.map(str::to_owned));
+    let fault = fault.or_else(|| refusal.map(|refusal| refusal.describe().text));
     let hint = fault.or_else(|| review::list_text_findings(poll).first().map(Finding::words))?;
     let stakes = if poll.phase() == Phase::Draft { Stakes::Usual } else { Stakes::High };
     Some(Task { hint, stakes, ..words::FINISH_QUESTIONS.build() })
 }
 
 /// Groups the unposted notices into batches that are written or posted together.
-fn list_notice_batches<'f>(
-    ctx: &mut Context<'_>,
-    facts: &PollFacts<'f>,
-) -> Result<Vec<Vec<&'f RequiredNotice>>> {
+fn list_notice_batches<'f>(facts: &PollFacts<'f>) -> Vec<Vec<&'f RequiredNotice>> {
     let mut batches: Vec<Vec<&RequiredNotice>> = Vec::new();
-    for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
-        if notice.kind == Kind::Candidates && nominations::is_list_outdated(ctx, facts.poll)? {
-            continue;
-        }
-        // The recount will replace the result, which then needs a new notice.
-        if notice.kind == Kind::Result
-            && rulings::find_count_under_review(ctx, facts.poll)?.is_some()
-        {
-            continue;
-        }
-
+    let notices = facts.counted.obligations.list_valid_notices();
+    for notice in notices.filter(|notice| !notice.is_posted()) {
         match batches
             .iter_mut()
             .find(|batch| batch.iter().all(|other| notice.can_be_grouped_with(other)))
@@ -306,14 +320,14 @@ fn list_notice_batches<'f>(
             None => batches.push(vec![notice]),
         }
     }
-    Ok(batches)
+    batches
 }
 
 /// Returns one task per batch of notices, with the deadline and urgency of its first notice.
 fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
     let poll = facts.poll;
     let mut tasks = Vec::new();
-    for batch in list_notice_batches(ctx, facts)? {
+    for batch in list_notice_batches(facts) {
         let Some(notice) = batch.first() else { continue };
         let kinds: Vec<Kind> = batch.iter().map(|notice| notice.kind).collect();
         let mut task = describe_notices(&kinds, notice.is_frozen());

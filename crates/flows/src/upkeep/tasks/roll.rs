@@ -1,20 +1,20 @@
-//! Tasks about a poll's roll and voters after the roll has been published.
+//! Tasks about a poll's roll and voters.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_flat;
 use yepiao_election::language::Text;
 use yepiao_store::ids::AccountId;
-use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::late_owner::{self, LateOwnerState};
 
-use crate::owners::rolls::overlaps::{self, Overlap};
+use crate::owners::rolls::overlaps::Overlap;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::poll_words as words;
+use crate::upkeep::tasks::polls::PollFacts;
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::voting::casting::ballot_access;
-use crate::voting::polls::{self, Poll};
-use crate::voting::{late_owners, review};
-use crate::{Context, Result};
+use crate::voting::late_owners;
+use crate::voting::polls::{Poll, RollFaults};
+use crate::{Context, Refusal, Result};
 
 /// An import can affect thousands of flats, so only the first few are named.
 const MAX_NAMED: u8 = 5;
@@ -67,23 +67,18 @@ const REPEAT_CHECKS: Template = Template {
     },
 };
 
-pub(super) fn list_roll_tasks(
-    ctx: &mut Context<'_>,
-    caller: &AccountId,
-    poll: &Poll,
-) -> Result<Vec<Task>> {
+pub(super) fn list_roll_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
+    let poll = facts.poll;
     let mut tasks = Vec::new();
     match poll.phase() {
-        // A registration or correction can add a namesake or an overlap.
+        // A registration or correction can add a fault.
         Phase::RollPublished | Phase::Nominating | Phase::CandidatesPublished => {
-            let count = review::count_unanswered_namesakes(ctx, poll)?;
-            if count > 0 {
-                tasks.push(words::CHECK_NAMESAKES.build().with_count(count));
-            }
-            tasks.extend(find_overlap_task(ctx, poll)?);
+            let faults = &facts.counted.obligations.roll;
+            tasks.extend(find_import_task(faults).or_else(|| find_voter_task(faults)));
+            tasks.extend(find_overlap_task(&faults.overlaps));
         }
         Phase::Announced | Phase::Open => {
-            tasks = list_review_tasks(ctx, caller, poll)?;
+            tasks = list_review_tasks(ctx, &facts.counted.access.caller().account, poll)?;
 
             let barred = ballot_access::list_barred_witnesses(ctx, poll)?.join("、");
             if !barred.is_empty() {
@@ -95,23 +90,29 @@ pub(super) fn list_roll_tasks(
     Ok(tasks)
 }
 
-fn find_overlap_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
-    // The published version cannot have an undecided overlap.
-    let corrected = polls::current_version_id(ctx, poll)?
-        .filter(|version| poll.row.roll_version_id.as_ref() != Some(version));
-    let Some(version) = corrected else { return Ok(None) };
-    if erasure::is_erased(ctx.conn, &version)? {
-        return Ok(None);
-    }
+/// Returns the task for a fault of the roll as a whole.
+pub(super) fn find_import_task(faults: &RollFaults) -> Option<Task> {
+    faults.refusals.iter().find_map(|refusal| match refusal {
+        Refusal::RollCountsOtherwise => Some(words::IMPORT_AGAIN.build()),
+        Refusal::OfficialTotalsMissing | Refusal::RollIncomplete => {
+            Some(words::COMPLETE_ROLL.build())
+        }
+        _ => None,
+    })
+}
 
-    let undecided = overlaps::list_undecided(ctx, &poll.row.community_id, &version, &poll.scope)?;
-    if undecided.is_empty() {
-        return Ok(None);
+/// Returns the task for a fault in who votes, other than an overlap.
+pub(super) fn find_voter_task(faults: &RollFaults) -> Option<Task> {
+    if faults.refusals.contains(&Refusal::ScopeEmpty) {
+        return Some(words::CORRECT_SCOPE.build());
     }
+    (faults.namesakes > 0).then(|| words::CHECK_NAMESAKES.build().with_count(faults.namesakes))
+}
 
+fn find_overlap_task(undecided: &[Overlap]) -> Option<Task> {
     let mut task = words::DECIDE_OVERLAPS.build().with_count(undecided.len());
     task.details = undecided.iter().take(MAX_NAMED.into()).map(describe_overlap).collect();
-    Ok(Some(task.with_subject("overlaps").with_stakes(Stakes::High)))
+    (!undecided.is_empty()).then(|| task.with_subject("overlaps").with_stakes(Stakes::High))
 }
 
 fn describe_overlap(overlap: &Overlap) -> Text<String> {

@@ -2,9 +2,10 @@
 
 use jiff::civil::Date;
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::meeting::words;
+use yepiao_assembly::notice::{Kind, period};
 use yepiao_election::language::Text;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::meeting::MeetingState;
@@ -22,7 +23,7 @@ use crate::upkeep::tasks::petitions::PetitionPlan;
 use crate::upkeep::tasks::polls::find_last_day;
 use crate::upkeep::tasks::repeats;
 use crate::voting::polls::{self, Poll};
-use crate::voting::timeline::{self, PhaseProgress, VotingProgress};
+use crate::voting::timeline::VotingProgress;
 use crate::{CommunityAccess, Context, Permission, Result};
 
 /// The stages of a poll's progress bar. The two candidate stages apply only to elections.
@@ -135,6 +136,7 @@ pub(crate) fn count_stages(poll: &Poll) -> (usize, usize) {
 pub(super) fn describe_poll(
     ctx: &mut Context<'_>,
     counted: &PollBacklogs,
+    turnout: Option<VotingProgress>,
     today: Date,
     is_own_recall: bool,
 ) -> Result<RunningPoll> {
@@ -159,10 +161,7 @@ pub(super) fn describe_poll(
 
     let awaits_notice =
         matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
-            && counted
-                .required_notices
-                .iter()
-                .any(|notice| notice.phase == phase && !notice.is_posted());
+            && counted.obligations.awaits_notice(phase);
     let has_lapsed = poll.has_lapsed(ctx.now);
     let awaits_count = poll.find_missed_start(ctx)?.is_some();
     let note = match day {
@@ -214,17 +213,6 @@ pub(super) fn describe_poll(
         None => undated.map(str::to_owned),
     };
 
-    let shows_turnout =
-        phase == Phase::Open && counted.access.has_permission(Permission::SeeTurnout);
-    let turnout = match shows_turnout
-        .then(|| timeline::load_phase_progress(ctx, &counted.access, poll))
-        .transpose()?
-        .flatten()
-    {
-        Some(PhaseProgress::Voting(progress)) => Some(progress),
-        Some(PhaseProgress::Counting { .. }) | None => None,
-    };
-
     Ok(RunningPoll {
         id: poll.row.id.clone(),
         title: poll.title_with_scope(),
@@ -249,12 +237,8 @@ pub(super) fn describe_poll(
 /// Names the holiday that extends the current period, if there is one.
 fn explain_period_end(poll: &Poll) -> Option<Text<String>> {
     let rules = poll.rules.rules();
-    let (period, length) = match poll.phase() {
-        Phase::RollPublished => (LegalPeriod::Roll, rules.roll_publish_days.value),
-        Phase::CandidatesPublished => (LegalPeriod::Candidates, rules.candidate_publish_days.value),
-        Phase::Published => (LegalPeriod::ResultComment, rules.result_comment_days.value),
-        _ => return None,
-    };
+    let kind = *Kind::due(poll.phase()).first().filter(|kind| **kind != Kind::Meeting)?;
+    let (period, length) = kind.period().zip(period::length(kind, rules))?;
 
     let calendar = &rules.calendar.value;
     let began = poll.timetable().into_iter().find(|dates| dates.period == period)?.began;

@@ -5,7 +5,7 @@
 //! task, and keeps a duty visible even if the committee has drafted a poll for it.
 
 use jiff::civil::Date;
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
@@ -23,9 +23,9 @@ use crate::upkeep::tasks::task::{self, Task};
 use crate::upkeep::tasks::{
     BacklogKind, community, next_step, petitions, poll_words, polls, repeats,
 };
+use crate::voting::obligations::try_unprepared_opening;
 use crate::voting::polls::{Poll, load_as_system};
-use crate::voting::timeline;
-use crate::{Context, Refusal, Result};
+use crate::{Context, Result};
 
 /// The data that the overview has loaded for one community.
 pub(crate) struct CommunityFacts<'f> {
@@ -122,14 +122,17 @@ fn summarize_poll(
         .and_then(|count| describe_backlog(BacklogKind::Objections, *count));
 
     let next_step_task = match poll.phase() {
-        Phase::Announced if !counts.preparations.prepared.contains(id) => {
-            let mut missing = timeline::list_missing_preparations(&counts.preparations, poll);
-            missing.push(Refusal::Course(CourseRefusal::NoOpening));
-            next_step::find_preparation_task(poll, &missing, facts.now)?
+        Phase::Announced => {
+            let blockers = if counts.preparations.prepared.contains(id) {
+                Vec::new()
+            } else {
+                try_unprepared_opening(poll, &counts.preparations, facts.now).list_blockers()
+            };
+            next_step::find_opening_task(poll, &blockers, false, facts.now)?
         }
         Phase::Closed => Some(next_step::set_count_wait(poll_words::FINISH_COUNT.build(), poll)?),
-        Phase::Counted => {
-            next_step::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none())
+        Phase::Counted if objections.is_none() => {
+            Some(next_step::build_publishing_task(poll, facts.duties))
         }
         Phase::Published | Phase::Final => {
             let task = next_step::find_filing_task(poll, facts.duties, facts.today)

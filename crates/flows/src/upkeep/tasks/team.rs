@@ -11,10 +11,8 @@ use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::polls::{PollFacts, find_preparation_deadline};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{backlogs, poll_words};
-use crate::voting::counting;
 use crate::voting::polls::Poll;
 use crate::voting::team::{self, MemberState};
-use crate::voting::timeline::{self, PhaseProgress};
 use crate::{Context, Permission, Result};
 
 /// The team can visit this many owners without help.
@@ -103,8 +101,8 @@ pub(super) fn find_naming_task(
     facts: &PollFacts<'_>,
 ) -> Result<Option<Task>> {
     let poll = facts.poll;
-    if poll.phase() > Phase::Announced || !facts.counted.access.has_permission(Permission::SeeTerm)
-    {
+    let is_past = poll.phase() > Phase::Announced && facts.missing_tellers == 0;
+    if is_past || !facts.counted.access.has_permission(Permission::SeeTerm) {
         return Ok(None);
     }
 
@@ -114,7 +112,7 @@ pub(super) fn find_naming_task(
         let stakes = if poll.phase() < Phase::Nominating { Stakes::Nothing } else { Stakes::High };
         return Ok(Some(AWAIT_MEMBER.build().with_name(&invited.row.name).with_stakes(stakes)));
     }
-    if poll.phase() == Phase::Announced {
+    if poll.phase() >= Phase::Announced {
         return Ok(None);
     }
 
@@ -230,28 +228,13 @@ pub(super) fn add_key_task(
     if ceremony.is_some_and(|ceremony| ceremony.list.is_none()) {
         tasks.retain(|task| task.kind != poll_words::MAKE_KEYS.kind);
         tasks.push(MAKE_OWN_KEY.build().with_due(find_preparation_deadline(poll)?));
-    } else if is_share_awaited(ctx, poll, trustee_number)? {
+    } else if let Some(count) = &facts.counted.obligations.count
+        && count.is_tallied
+        && count.lacks_shares()
+        && !count.submitted.contains(&trustee_number)
+    {
         tasks.retain(|task| task.kind != poll_words::CALL_TRUSTEES.kind);
         tasks.push(USE_OWN_KEY.build());
     }
     Ok(())
-}
-
-fn is_share_awaited(ctx: &mut Context<'_>, poll: &Poll, trustee_number: i64) -> Result<bool> {
-    let Some(PhaseProgress::Counting {
-        papers_pending: false,
-        entries_until: None,
-        submitted_count,
-        required_trustee_count,
-        ..
-    }) = timeline::load_counting_progress(ctx, poll)?
-    else {
-        return Ok(false);
-    };
-
-    let trustees = counting::progress(ctx, &poll.row.id)?.trustees;
-    let has_submitted = trustees
-        .iter()
-        .any(|one| one.number == trustee_number && one.shares_submitted_at.is_some());
-    Ok(!has_submitted && submitted_count < required_trustee_count)
 }

@@ -4,17 +4,17 @@
 use yepiao_assembly::course::{CheckedPackage, CourseRefusal};
 use yepiao_election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
 use yepiao_store::Timestamp;
+use yepiao_store::accounts::community;
 use yepiao_store::ids::RollId;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::published::{self, AnnouncedPackage};
 
-use crate::accounts::communities;
-use crate::owners::rolls::{StoredRoll, complete};
+use crate::owners::rolls::complete;
 use crate::owners::sms_signature;
 use crate::voting::nominations;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Error, InternalError, LockedPoll, Poll, Refusal,
-    WaiverReasons, apply, offers, roll, steps,
+    Action, CommunityAccess, Context, Error, InternalError, LockedPoll, Poll, Refusal, RollOutline,
+    WaiverReasons, apply, offers, roll, roll_check, steps,
 };
 use crate::{Result, ResultExt as _};
 
@@ -40,12 +40,13 @@ pub fn announce(
 ) -> Result<()> {
     nominations::check_candidates(ctx, poll)?;
     roll::apply_corrections(ctx, access, poll, keep_version)?;
-    roll::check_again(ctx, poll)?;
+    let outline =
+        roll::open(ctx, poll)?.map(|roll| roll_check::check(ctx, poll, &roll)).transpose()?;
     offers::draw_offer_order(poll, ctx.now)?;
     poll.widen_rules()?;
     poll.fix_ballot_kind()?;
 
-    let (action, package) = prepare_announcement(ctx, access, poll, meeting)?;
+    let (action, package) = prepare_announcement(ctx, poll, outline.as_ref(), meeting)?;
     apply(ctx, access, poll, action, reasons)?;
 
     let bytes = package.to_bytes().or_corrupt("announced_packages.package")?;
@@ -64,12 +65,11 @@ pub fn announce(
 /// Builds the action that announces the meeting, including all data that the state machine checks.
 pub(crate) fn prepare_announcement(
     ctx: &mut Context<'_>,
-    access: &CommunityAccess,
     poll: &Poll,
+    roll: Option<&RollOutline>,
     meeting: Meeting,
 ) -> Result<(Action, Agenda)> {
-    let stored_roll = roll::open(ctx, poll)?;
-    let package = build_package(ctx, access, poll, stored_roll.as_ref())?;
+    let package = build_package(ctx, poll, roll)?;
     if poll.row.candidates.is_some() && nominations::differs_from_published(ctx, poll)? {
         return Err(Refusal::CandidatesChanged.into());
     }
@@ -79,7 +79,7 @@ pub(crate) fn prepare_announcement(
     let Meeting { opens, closes } = meeting;
     let objections =
         steps::count_unanswered(ctx, poll, &[ObjectionTopic::Roll, ObjectionTopic::Candidates])?;
-    let frozen_roll = stored_roll.map(|stored_roll| stored_roll.digest);
+    let frozen_roll = roll.map(|roll| roll.digest);
     Ok((
         Action::Announce {
             package: checked,
@@ -93,22 +93,19 @@ pub(crate) fn prepare_announcement(
 }
 
 /// The package that would be announced now.
-fn build_package(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-    stored_roll: Option<&StoredRoll>,
-) -> Result<Agenda> {
+fn build_package(ctx: &mut Context<'_>, poll: &Poll, roll: Option<&RollOutline>) -> Result<Agenda> {
     if poll.items.is_empty() {
         return Err(Refusal::NothingAsked.into());
     }
 
-    let package = poll.draft_package(&communities::get(ctx, access)?);
-    if let Some(stored_roll) = stored_roll {
+    let package = poll.draft_package(&community::get(ctx.conn, &poll.row.community_id)?);
+    if let Some(roll) = roll {
         package
-            .check_households(&poll.rules, stored_roll.masked.households())
+            .check_households(&poll.rules, roll.households)
             .map_err(|fault| package_error(&fault))?;
-        roll::check_record_capacity(&package.questions(), stored_roll, poll)?;
+        if roll.overflows_record(poll, &package.questions()) {
+            return Err(Refusal::PollTooLarge.into());
+        }
     }
     Ok(package)
 }

@@ -35,7 +35,7 @@ impl MemoContent for SkippedImports {
 
 /// The published version of a roll and a later version that differs only by corrections.
 pub(super) struct Corrections {
-    published: Version,
+    pub(super) published: Version,
     /// The version with all corrections.
     pub(super) corrected: Version,
 }
@@ -88,6 +88,16 @@ impl Corrections {
             .into_iter()
             .find(|version| !is_correction(version))
             .map(|published| Self { published, corrected: current }))
+    }
+
+    /// Like [`Self::find`] before the announcement, but without corrections both versions are the
+    /// published one.
+    pub(super) fn load_unfrozen(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Self>> {
+        let Some(id) = &poll.row.roll_version_id else { return Ok(None) };
+        let published = roll::by_id(ctx.conn, &poll.row.community_id, id)?
+            .or_inconsistent(id, "does not exist")?;
+        let corrected = Self::find(ctx, poll)?.map_or(published.clone(), |found| found.corrected);
+        Ok(Some(Self { published, corrected }))
     }
 
     /// The corrected list, with its differences from the published one.

@@ -35,6 +35,7 @@ mod reasons;
 mod result;
 mod result_sentences;
 mod roll;
+mod roll_check;
 mod rules;
 mod scope;
 pub mod signed_result;
@@ -84,13 +85,12 @@ pub(crate) use result::{
 };
 pub use result::{make_final, objection_deadline, publish_result, record_filing};
 pub use result_sentences::ResultSentences;
-pub(crate) use roll::{
-    check_corrected_roll, check_items, check_may_start, check_publishable, load_original_roll,
-};
+pub(crate) use roll::{check_items, load_original_roll};
 pub use roll::{find_official_totals, load_public_roll, publish_roll};
+pub(crate) use roll_check::{RollFaults, RollOutline, find_refusal, predict_roll_faults};
 pub use rules::choose_variants;
 pub use scope::check_in_scope;
-pub(crate) use scope::{find_effective_version, has_empty_part, load_voter_list};
+pub(crate) use scope::{find_effective_version, load_voter_list};
 pub(crate) use staff::{
     add_appointment, check_no_conflict, check_no_interest, check_not_counted,
     check_person_has_no_conflict, dismiss_from_all_polls, list_serving_tellers, list_spare_tellers,

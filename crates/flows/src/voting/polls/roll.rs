@@ -5,31 +5,26 @@ use std::sync::Arc;
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::english::english_flat;
 use yepiao_election::package::AgendaFault;
-use yepiao_election::parameters::Question;
-use yepiao_election::record;
 use yepiao_election::roll::{MaskedRoll, UnitAddress};
-use yepiao_election::rules::{Revote, RuleSet};
+use yepiao_election::rules::RuleSet;
 use yepiao_store::Timestamp;
-use yepiao_store::accounts::community::Community;
+use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::owners::roll;
 use yepiao_store::voting::published::{self, PublishedRoll};
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::accounts::communities;
 use crate::base::column;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::official_totals::OfficialTotals;
 use crate::owners::rolls::replay::{ImportEffect, Replay};
-use crate::owners::rolls::version::Version;
-use crate::owners::rolls::{self, StoredRoll, namesakes, official_totals, overlaps};
+use crate::owners::rolls::{self, StoredRoll, official_totals};
 use crate::voting::memos;
 use crate::voting::polls::corrections::{Corrections, SkippedImports};
 use crate::voting::polls::holidays::add_missing_holidays;
-use crate::voting::polls::scope::check_parts_on_roll;
 use crate::voting::polls::{
     Action, CommunityAccess, Context, Error, LockedPoll, Poll, Refusal, WaiverReasons, apply,
-    load_public,
+    load_public, roll_check,
 };
 use crate::{Explanation, Faults, InvalidField, OptionExt, Result, ResultExt as _};
 
@@ -50,9 +45,9 @@ pub fn publish_roll(
         }
         stored => stored?,
     };
-    check_publishable(ctx, access, poll, &stored)?;
+    roll_check::check(ctx, poll, &stored)?;
 
-    check_items(ctx, access, poll)?;
+    check_items(ctx, poll)?;
     add_new_holidays(ctx, access, poll)?;
     attach(ctx, poll, &stored)?;
     // `waiting_rows` is 0, because an import becomes a version only after all of its rows have been
@@ -82,12 +77,8 @@ fn attach(ctx: &mut Context<'_>, poll: &mut LockedPoll, stored: &StoredRoll) -> 
 }
 
 /// Checks the items again, because the draft may have moved to a place with fewer seats.
-pub(crate) fn check_items(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-) -> Result<()> {
-    let package = poll.draft_package(&communities::get(ctx, access)?);
+pub(crate) fn check_items(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    let package = poll.draft_package(&community::get(ctx.conn, &poll.row.community_id)?);
     let Err(AgendaFault::At { problem, .. }) = package.check_draft(&poll.rules) else {
         return Ok(());
     };
@@ -124,76 +115,6 @@ fn add_new_holidays(
     audit::record_in_community(ctx, access, Entry::RulesChosen, &poll.row.id, &details)
 }
 
-/// Checks that a roll version can be published for a poll.
-///
-/// The version must be complete, use the poll's counting rule and have no unresolved namesakes or
-/// overlapping ownership. Its voters must fit in the poll's record. Publishing the roll makes the
-/// poll public, so the poll's wording must be complete too.
-pub(crate) fn check_publishable(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-    stored: &StoredRoll,
-) -> Result<()> {
-    check_may_start(ctx, poll)?;
-    super::check_no_gaps(poll)?;
-    if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
-        return Err(Refusal::RollCountsOtherwise.into());
-    }
-    official_totals::check_complete(ctx, &stored.version)?;
-    check_parts_on_roll(poll, &stored.roll)?;
-    // Merging namesakes changes which voters overlap.
-    check_namesakes(ctx, poll, &stored.version.id)?;
-    if overlaps::list(ctx, access, stored)?.iter().any(|overlap| overlap.decision.is_none()) {
-        return Err(Refusal::OverlapsUndecided.into());
-    }
-    check_record_capacity(&[], stored, poll)
-}
-
-/// Repeats the checks whose outcome can change without a new version of the roll.
-pub(super) fn check_again(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let Some(id) = &poll.row.roll_version_id else { return Ok(()) };
-    let version = roll::by_id(ctx.conn, &poll.row.community_id, id)?.ok_or(Error::NotFound)?;
-    check_version_again(ctx, poll, &version)
-}
-
-/// Predicts [`check_again`] for the announcement. After a newer import, the version that it checks
-/// does not exist yet, so nothing is refused.
-pub(crate) fn check_corrected_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let corrected = super::current_version_id(ctx, poll)?;
-    match rolls::latest(ctx, &poll.row.community_id)? {
-        Some(latest) if Some(&latest.id) == corrected.as_ref() => {
-            check_version_again(ctx, poll, &latest)
-        }
-        _ => Ok(()),
-    }
-}
-
-fn check_version_again(ctx: &mut Context<'_>, poll: &Poll, version: &Version) -> Result<()> {
-    official_totals::check_complete(ctx, version)?;
-    check_namesakes(ctx, poll, &version.id)
-}
-
-/// Refuses a roll version that may count one of the poll's voters twice.
-fn check_namesakes(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<()> {
-    let summary = namesakes::summarize(ctx, &poll.row.community_id, version, &poll.scope)?;
-    if summary.unanswered.is_empty() { Ok(()) } else { Err(Refusal::NamesakesUnanswered.into()) }
-}
-
-/// Refuses a poll whose record would be too large to write, because the result cannot be proved
-/// without a record. If voters are allowed to vote again, the record must be able to hold two
-/// ballots per voter.
-pub(super) fn check_record_capacity(
-    questions: &[Question],
-    stored: &StoredRoll,
-    poll: &Poll,
-) -> Result<()> {
-    let voters = u64::try_from(stored.masked.voters.len()).unwrap_or(u64::MAX);
-    let ballots_per_voter = if poll.rules.rules().revote.value == Revote::No { 1 } else { 2 };
-    record::has_room(questions, voters, voters.saturating_mul(ballots_per_voter))
-        .map_err(|_| Refusal::PollTooLarge.into())
-}
-
 /// Applies the corrections to individual units (such as confirmed claims) that were made after the
 /// roll was published, so that the affected owners can vote. This is called before the roll is
 /// frozen.
@@ -215,9 +136,8 @@ pub(super) fn apply_corrections(
         return Ok(());
     };
 
-    let original = roll::by_id(ctx.conn, access.community(), &published)?.ok_or(Error::NotFound)?;
-    let mut corrected = Corrections::find(ctx, poll)?
-        .map_or_else(|| original.clone(), |corrections| corrections.corrected);
+    let Corrections { published: original, mut corrected } =
+        Corrections::load_unfrozen(ctx, poll)?.ok_or(Error::NotFound)?;
     let has_imports = corrected.id != latest.id;
     if has_imports {
         let replay = Replay::load(ctx, &original, corrected, latest, &poll.scope)?;
@@ -235,8 +155,6 @@ pub(super) fn apply_corrections(
     }
 
     let new = rolls::open_part(ctx, access.community(), &corrected.id, &poll.scope)?;
-    check_publishable(ctx, access, poll, &new)?;
-
     attach(ctx, poll, &new)?;
     poll.course = poll.course.clone().with_corrected_roll(new.digest);
     Ok(published::correct_roll(ctx.conn, &poll.row.id, &serialize_masked_roll(&new)?)?)
@@ -376,13 +294,4 @@ pub(crate) fn load_original_roll(
         Ok(rolls::unknown::label_voters(&roll, masked))
     })?;
     Ok((poll, community, PublicRoll { published_at, until, digest, list }))
-}
-
-/// Refuses a new poll in an unsupported place. A poll that is under way may finish, with its second
-/// round, and its result has a warning.
-pub(crate) fn check_may_start(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    if poll.phase() == Phase::Draft && !poll.is_second_round() {
-        communities::check_place_supported(ctx, &poll.row.community_id)?;
-    }
-    Ok(())
 }

@@ -10,7 +10,6 @@ use yepiao_election::package::{Part, extent_label};
 use yepiao_election::roll::{Roll, UnitAddress};
 use yepiao_store::ids::RollId;
 
-use crate::base::cache::{Cache, Cached};
 use crate::owners::masked_lists::MaskedList;
 use crate::owners::rolls;
 use crate::voting::polls::{Context, Error, Poll, Refusal, current_version_id};
@@ -24,7 +23,7 @@ impl Poll {
 }
 
 /// Returns the index of the first building or stairwell that has no voters.
-fn find_empty_part(scope: &[Part], roll: &Roll) -> Option<usize> {
+pub(super) fn find_empty_part(scope: &[Part], roll: &Roll) -> Option<usize> {
     let units = roll
         .voters()
         .iter()
@@ -68,41 +67,6 @@ pub(super) fn check_new_scope(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> 
         ),
     ];
     Err(Error::field(format!("/extent/{position}"), "no_unit", messages))
-}
-
-/// Fails if any building or stairwell in the scope has no voters. The roll may have changed since
-/// the scope was entered.
-pub(super) fn check_parts_on_roll(poll: &Poll, roll: &Roll) -> Result<()> {
-    if find_empty_part(&poll.scope, roll).is_some() {
-        Err(Refusal::ScopeEmpty.into())
-    } else {
-        Ok(())
-    }
-}
-
-/// The cached result of [`has_empty_part`]. It stays valid because roll versions are immutable.
-struct HasEmptyPart(bool);
-
-impl Cached for HasEmptyPart {
-    fn size_in_bytes(&self) -> usize {
-        // This estimate includes the cache key.
-        256
-    }
-}
-
-/// Whether [`check_parts_on_roll`] would refuse this version.
-pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<bool> {
-    if poll.scope.is_empty() {
-        return Ok(false);
-    }
-
-    let cache: &Cache = ctx.cache;
-    let found =
-        cache.get_or_load(&format!("{version} {:?}", poll.scope), || -> Result<HasEmptyPart> {
-            let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.scope)?;
-            Ok(HasEmptyPart(find_empty_part(&poll.scope, &roll).is_some()))
-        })?;
-    Ok(found.0)
 }
 
 /// Returns the roll version that applies to a poll. This is the published version with its

@@ -8,10 +8,10 @@ use utoipa::ToSchema;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::language::Text;
 use yepiao_flows::voting::check_offer;
+use yepiao_flows::voting::obligations::{CountProgress, UpcomingStep};
 use yepiao_flows::voting::opening::{self, trustees};
 use yepiao_flows::voting::polls::Poll;
 use yepiao_flows::voting::team;
-use yepiao_flows::voting::timeline::{PhaseProgress, UpcomingStep};
 use yepiao_flows::{Context, Refusal, Result};
 use yepiao_server::views::polls::BilingualText;
 use yepiao_store::voting::poll_step::StepAction;
@@ -59,7 +59,7 @@ pub(super) fn list_calls(
     ctx: &mut Context<'_>,
     poll: &Poll,
     next: Option<&UpcomingStep>,
-    progress: Option<&PhaseProgress>,
+    count: Option<&CountProgress>,
 ) -> Result<Vec<NextCall>> {
     let is_missing = |refusal| next.is_some_and(|next| next.missing.contains(&refusal));
     let mut calls: Vec<Template> = Vec::new();
@@ -117,7 +117,7 @@ pub(super) fn list_calls(
             calls.push(templates::AWAIT_COUNT);
         }
         Phase::Closed => {
-            if let Some(PhaseProgress::Counting { papers_pending: true, .. }) = progress {
+            if count.is_some_and(|count| count.papers_pending) {
                 calls.extend(templates::COUNT_PAPERS);
             }
             calls.push(templates::AWAIT_COUNT);
