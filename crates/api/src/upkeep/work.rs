@@ -6,7 +6,6 @@ use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Office;
-use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::communities::{self, CommunitySearch};
 use yepiao_flows::accounts::roles::Role;
@@ -14,7 +13,6 @@ use yepiao_flows::governance::duties;
 use yepiao_flows::upkeep::tasks::backlogs::{
     self, Backlog, BacklogKind, CommunityBacklogs, PollBacklogs,
 };
-use yepiao_flows::voting::polls::Poll;
 use yepiao_server::http::reply;
 use yepiao_server::views::law::Citation;
 use yepiao_server::views::plan::{PlanStage, describe_blocker};
@@ -180,13 +178,6 @@ struct OpeningBlocker {
     words: BilingualText,
 }
 
-impl OpeningBlocker {
-    fn new(poll: &Poll, refusal: Refusal) -> Self {
-        let (code, words) = describe_blocker(poll, refusal);
-        Self { code, words }
-    }
-}
-
 /// A pending task.
 #[derive(Serialize, ToSchema)]
 struct Task {
@@ -221,7 +212,8 @@ impl From<PollBacklogs> for PollWork {
         let title = poll.title_with_scope();
         let state = poll.phase();
         let until = until.map(to_rfc3339);
-        let blockers = blockers.into_iter().map(|one| OpeningBlocker::new(&poll, one)).collect();
+        let blockers = blockers.into_iter().map(|refusal| describe_blocker(&poll, refusal));
+        let blockers = blockers.map(|(code, words)| OpeningBlocker { code, words }).collect();
         let decided_nothing = poll.has_decided_nothing();
         let ballot = poll.has_signed_ballots().then_some(BallotKind::Signed);
 

@@ -332,10 +332,9 @@ fn load_batch(
         sorted_polls.sort_by_key(|poll| poll.phase() == Phase::Open);
         let main_poll = sorted_polls.pop();
 
-        let chair_account = chairs
-            .iter()
-            .find(|(community_id, _)| community_id == id)
-            .map(|(_, account)| account.clone());
+        let own_chairs = chairs.iter().filter(|(community_id, _)| community_id == id);
+        let own_chairs: Vec<&AccountId> = own_chairs.map(|(_, account)| account).collect();
+        let chair_account = own_chairs.first().copied().cloned();
         let chair = if chair_account.is_some() {
             ChairState::Joined
         } else if with_invited_chair
@@ -363,11 +362,7 @@ fn load_batch(
             now: ctx.now,
             today,
             chair,
-            chairs: chairs
-                .iter()
-                .filter(|(community_id, _)| community_id == id)
-                .map(|(_, account)| account)
-                .collect(),
+            chairs: own_chairs,
             has_roll: roll_total.is_some(),
             polls: &data.polls,
             counts: &counts,

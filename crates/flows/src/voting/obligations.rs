@@ -16,7 +16,7 @@ use yepiao_store::voting::paper;
 use yepiao_store::voting::poll_step::StepAction;
 use yepiao_store::{TextEnum, TimeDelta, Timestamp};
 
-use crate::accounts::rehearsal;
+use crate::accounts::rehearsal::is_rehearsal;
 use crate::owners::rolls;
 use crate::voting::counting::{self, Progress};
 use crate::voting::notices::{self, RequiredNotice};
@@ -44,18 +44,20 @@ pub(crate) struct Obligations {
 
 impl Obligations {
     pub(crate) fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Self> {
+        let community = &poll.row.community_id;
         let roll = if poll.phase() < Phase::Announced {
             polls::predict_roll_faults(ctx, poll)?
         } else {
             RollFaults::default()
         };
 
-        let mut next = try_next_step(ctx, poll, &roll)?;
-        // Even in a rehearsal, voting begins at the announced time.
-        if poll.phase() != Phase::Announced && rehearsal::is_rehearsal(ctx, &poll.row.community_id)?
-        {
-            next = next.map(|next| adjust_for_rehearsal(next, ctx.now));
-        }
+        let next = match try_next_step(ctx, poll, &roll)? {
+            // Even in a rehearsal, voting begins at the announced time.
+            Some(next) if poll.phase() != Phase::Announced && is_rehearsal(ctx, community)? => {
+                Some(adjust_for_rehearsal(next, ctx.now))
+            }
+            next => next,
+        };
 
         let count = (poll.phase() == Phase::Closed).then(|| load_count(ctx, poll)).transpose()?;
         Ok(Self { next, roll, count, ..Self::default() })

@@ -482,7 +482,8 @@ fn load_poll(
         );
     }
 
-    if roles.contains(&Role::Canvasser) {
+    let is_delivering = matches!(poll.phase(), Phase::Announced | Phase::Open);
+    if roles.contains(&Role::Canvasser) && is_delivering {
         tasks.add(BacklogKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
     }
     if access.has_permission(Permission::DeliverSlips) {
@@ -492,9 +493,7 @@ fn load_poll(
             (i64::try_from(times.len())?, times.into_iter().min()),
         );
     }
-    if access.has_permission(Permission::DeliverSlips)
-        && matches!(poll.phase(), Phase::Announced | Phase::Open)
-    {
+    if access.has_permission(Permission::DeliverSlips) && is_delivering {
         let request_times = visits::pending_request_times(ctx, access, id)?;
         tasks.add(
             BacklogKind::HouseholdRequests,
@@ -556,15 +555,12 @@ pub(crate) fn current_period_end(poll: &Poll, now: Timestamp) -> Option<Timestam
 }
 
 /// Number of homes in the caller's buildings that still need their slip.
-fn count_undelivered_slips(
+pub(super) fn count_undelivered_slips(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<i64> {
-    let id = &poll.row.id;
-    if !matches!(poll.phase(), Phase::Announced | Phase::Open)
-        || !slip_delivery::has_slips(ctx.conn, id)?
-    {
+    if !slip_delivery::has_slips(ctx.conn, &poll.row.id)? {
         return Ok(0);
     }
     Ok(i64::try_from(register::count_due_deliveries(ctx, access, poll)?)?)

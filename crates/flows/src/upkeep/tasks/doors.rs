@@ -4,11 +4,10 @@ use yepiao_assembly::course::Phase;
 use yepiao_election::language::Text;
 use yepiao_election::outcome::least_participation;
 use yepiao_election::weight::Weight;
-use yepiao_store::voting::slip_delivery;
 
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::backlog_words::describe_backlog;
-use crate::upkeep::tasks::backlogs::BacklogKind;
+use crate::upkeep::tasks::backlogs::{BacklogKind, count_undelivered_slips};
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
@@ -17,7 +16,6 @@ use crate::voting::casting::estimate::Estimate;
 use crate::voting::casting::insight::Insight;
 use crate::voting::casting::request_states;
 use crate::voting::casting::turnout::{self, Turnout};
-use crate::voting::doors::register;
 use crate::voting::polls;
 use crate::voting::team;
 use crate::voting::timeline::VotingProgress;
@@ -137,14 +135,11 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
         }
     }
 
-    let count =
-        match facts.counted.tasks.iter().find(|backlog| backlog.kind == BacklogKind::Deliveries) {
-            Some(backlog) => usize::try_from(backlog.count)?,
-            None if slip_delivery::has_slips(ctx.conn, &poll.row.id)? => {
-                register::count_due_deliveries(ctx, &facts.counted.access, poll)?
-            }
-            None => 0,
-        };
+    let backlog = facts.counted.tasks.iter().find(|one| one.kind == BacklogKind::Deliveries);
+    let count = usize::try_from(match backlog {
+        Some(backlog) => backlog.count,
+        None => count_undelivered_slips(ctx, &facts.counted.access, poll)?,
+    })?;
     let task = describe_backlog(BacklogKind::Deliveries, count).filter(|_| count > 0);
     let Some(task) = task.and_then(|task| super::paper_only::adapt_delivery(task, poll, count))
     else {

@@ -131,7 +131,7 @@ pub fn load(
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
         let turnout = load_voting_progress(ctx, &counted.access, &counted.poll)?;
-        tasks.extend(rulings::list_ruling_tasks(ctx, &counted.access, &counted.poll)?);
+        tasks.extend(rulings::list_ruling_tasks(ctx, counted)?);
 
         // A ruling makes a filed poll active again, but must not bring back its old tasks.
         let is_filed = counted.poll.phase() == Phase::Filed;

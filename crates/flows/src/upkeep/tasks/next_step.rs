@@ -116,7 +116,6 @@ fn is_step_due(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<bool> {
 fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
     let poll = facts.poll;
     let now = ctx.now;
-    let has_candidates = poll.phase() == Phase::CandidatesPublished;
     if facts.blockers.contains(&Refusal::CandidatesChanged) {
         if let Some(task) = find_empty_list_task(ctx, poll)? {
             return Ok(Some(task));
@@ -137,6 +136,7 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
         return Ok(None);
     }
 
+    let has_candidates = poll.phase() == Phase::CandidatesPublished;
     let task = if poll.election().is_some() && !has_candidates {
         words::OPEN_NOMINATION.build().with_step(StepAction::OpenNomination)
     } else if find_question_task(facts).is_some() {

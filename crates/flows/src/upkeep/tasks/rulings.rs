@@ -5,6 +5,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_election::language::Text;
 
 use crate::accounts::roles::Role;
+use crate::upkeep::tasks::backlogs::PollBacklogs;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{
     Area, CHAIR, GROUP, Screen, Stakes, TELLER, Task, Template, Wording,
@@ -127,12 +128,12 @@ const NO_COUNTERS: Text = [
 /// that depends on who proposed what.
 pub(super) fn list_ruling_tasks(
     ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
+    counted: &PollBacklogs,
 ) -> Result<Vec<Task>> {
+    let PollBacklogs { access, poll, .. } = counted;
     let mut tasks = list_newcomer_tasks(ctx, access, poll)?;
     if access.has_permission(Permission::Rule) {
-        tasks.extend(find_ruling_task(ctx, access, poll)?);
+        tasks.extend(find_ruling_task(ctx, counted)?);
         tasks.extend(find_counting_task(ctx, access, poll)?);
         tasks.extend(find_review_task(ctx, poll)?.map(|task| task.offer_to(access.roles())));
     }
@@ -171,12 +172,12 @@ fn list_newcomer_tasks(
     Ok(tasks)
 }
 
-fn find_ruling_task(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    poll: &Poll,
-) -> Result<Option<Task>> {
-    if !rulings::is_pending(ctx, poll)? {
+fn find_ruling_task(ctx: &mut Context<'_>, counted: &PollBacklogs) -> Result<Option<Task>> {
+    let PollBacklogs { access, poll, obligations, .. } = counted;
+    // Trying to make the result final has already weighed its doubts.
+    let is_settled = poll.phase() == Phase::Published
+        && obligations.next.as_ref().is_some_and(|next| next.missing.is_empty());
+    if (is_settled && rulings::list(ctx, poll)?.is_empty()) || !rulings::is_pending(ctx, poll)? {
         return Ok(None);
     }
 

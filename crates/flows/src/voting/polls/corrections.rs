@@ -41,33 +41,29 @@ pub(super) struct Corrections {
 }
 
 impl Corrections {
+    /// Loads the version that a poll refers to, and follows the corrections made to it since. If
+    /// there are none, both versions are the same.
+    pub(super) fn load_unfrozen(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Self>> {
+        let community = &poll.row.community_id;
+        let Some(published) = load_version(ctx, poll)? else { return Ok(None) };
+        let newest = rolls::latest(ctx, community)?.map_or(0, |latest| latest.number);
+        let count = newest.saturating_sub(published.number).max(0);
+        let newer_versions = roll::page(ctx.conn, community, newest.saturating_add(1), count)?;
+
+        // A version imported from a new file is not a correction and must be published separately.
+        let last = newer_versions.into_iter().rev().take_while(Version::is_amendment).last();
+        Ok(Some(Self { corrected: last.unwrap_or_else(|| published.clone()), published }))
+    }
+
     /// Finds the corrections to a poll's roll. `None` if there is no roll or no correction.
     pub(super) fn find(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Self>> {
-        let community = &poll.row.community_id;
-        let Some(id) = &poll.row.roll_version_id else {
-            return Ok(None);
-        };
-        let current =
-            roll::by_id(ctx.conn, community, id)?.or_inconsistent(id, "does not exist")?;
-
         if poll.phase() < Phase::Announced {
-            let Some(latest) =
-                rolls::latest(ctx, community)?.filter(|latest| latest.number > current.number)
-            else {
-                return Ok(None);
-            };
-            let newer_versions = roll::page(
-                ctx.conn,
-                community,
-                latest.number.saturating_add(1),
-                latest.number.saturating_sub(current.number),
-            )?;
-            // A version imported from a new file is not a correction and must be published
-            // separately.
-            let last = newer_versions.into_iter().rev().take_while(Version::is_amendment).last();
-            return Ok(last.map(|corrected| Self { published: current, corrected }));
+            let found = Self::load_unfrozen(ctx, poll)?;
+            return Ok(found.filter(|found| found.corrected.id != found.published.id));
         }
 
+        let community = &poll.row.community_id;
+        let Some(current) = load_version(ctx, poll)? else { return Ok(None) };
         // After the announcement, the poll refers to the corrected version instead of the published
         // one.
         if let Some(skipped) = memos::read::<SkippedImports>(ctx, poll)?.pop() {
@@ -90,16 +86,6 @@ impl Corrections {
             .map(|published| Self { published, corrected: current }))
     }
 
-    /// Like [`Self::find`] before the announcement, but without corrections both versions are the
-    /// published one.
-    pub(super) fn load_unfrozen(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Self>> {
-        let Some(id) = &poll.row.roll_version_id else { return Ok(None) };
-        let published = roll::by_id(ctx.conn, &poll.row.community_id, id)?
-            .or_inconsistent(id, "does not exist")?;
-        let corrected = Self::find(ctx, poll)?.map_or(published.clone(), |found| found.corrected);
-        Ok(Some(Self { published, corrected }))
-    }
-
     /// The corrected list, with its differences from the published one.
     pub(super) fn list(&self, ctx: &mut Context<'_>, scope: &[Part]) -> Result<Arc<MaskedList>> {
         let Self { published, corrected } = self;
@@ -117,6 +103,12 @@ impl Corrections {
             },
         )
     }
+}
+
+fn load_version(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Version>> {
+    let Some(id) = &poll.row.roll_version_id else { return Ok(None) };
+    let version = roll::by_id(ctx.conn, &poll.row.community_id, id)?;
+    Ok(Some(version.or_inconsistent(id, "does not exist")?))
 }
 
 /// Removes the parts of a change that are not public, such as a new guardian. `None` if nothing

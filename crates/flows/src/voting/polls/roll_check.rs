@@ -76,44 +76,41 @@ pub(crate) struct RollFaults {
     pub(crate) overlaps: Vec<Overlap>,
 }
 
-fn list_faults(
+/// Returns the outcome of each check, and the namesakes and overlaps that were found.
+fn run_checks(
     ctx: &mut Context<'_>,
     poll: &Poll,
     version: &Version,
     outline: &RollOutline,
-) -> Result<RollFaults> {
+) -> Result<(Vec<Result<()>>, RollFaults)> {
     let community = &poll.row.community_id;
     let namesakes =
         namesakes::summarize(ctx, community, &version.id, &poll.scope)?.unanswered.len();
     let overlaps = overlaps::select_undecided(ctx, community, &outline.overlaps.0)?;
     let counts_otherwise = version.parking_as_area != poll.rules.rules().parking_as_area.value;
 
-    let refusals = [
-        find_refusal(check_may_start(ctx, poll))?,
+    let check =
+        |is_faulty: bool, refusal: Refusal| if is_faulty { Err(refusal.into()) } else { Ok(()) };
+    let checks = [
+        check_may_start(ctx, poll),
         // Publishing the roll makes the poll's texts public.
-        find_refusal(check_no_gaps(poll))?,
-        counts_otherwise.then_some(Refusal::RollCountsOtherwise),
-        find_refusal(official_totals::check_complete(ctx, version))?,
-        outline.has_empty_part.then_some(Refusal::ScopeEmpty),
+        check_no_gaps(poll),
+        check(counts_otherwise, Refusal::RollCountsOtherwise),
+        official_totals::check_complete(ctx, version),
+        check(outline.has_empty_part, Refusal::ScopeEmpty),
         // Merging namesakes changes which voters overlap.
-        (namesakes > 0).then_some(Refusal::NamesakesUnanswered),
-        (!overlaps.is_empty()).then_some(Refusal::OverlapsUndecided),
-        outline.overflows_record(poll, &[]).then_some(Refusal::PollTooLarge),
+        check(namesakes > 0, Refusal::NamesakesUnanswered),
+        check(!overlaps.is_empty(), Refusal::OverlapsUndecided),
+        check(outline.overflows_record(poll, &[]), Refusal::PollTooLarge),
     ];
-    Ok(RollFaults { refusals: refusals.into_iter().flatten().collect(), namesakes, overlaps })
+    Ok((checks.into(), RollFaults { refusals: Vec::new(), namesakes, overlaps }))
 }
 
-/// Refuses a roll that has a fault.
+/// Refuses a roll with the first of its faults.
 pub(super) fn check(ctx: &mut Context<'_>, poll: &Poll, roll: &StoredRoll) -> Result<RollOutline> {
     let outline = RollOutline::new(poll, roll)?;
-    match list_faults(ctx, poll, &roll.version, &outline)?.refusals.first() {
-        None => return Ok(outline),
-        // These two errors explain the details.
-        Some(Refusal::PlaceUnsupported) => check_may_start(ctx, poll)?,
-        Some(Refusal::RollIncomplete) => official_totals::check_complete(ctx, &roll.version)?,
-        Some(refusal) => return Err((*refusal).into()),
-    }
-    Ok(outline)
+    let (checks, _) = run_checks(ctx, poll, &roll.version, &outline)?;
+    checks.into_iter().collect::<Result<()>>().map(|()| outline)
 }
 
 /// Whether later imports have changed a unit in the poll's scope.
@@ -139,7 +136,10 @@ pub(crate) fn predict_roll_faults(ctx: &mut Context<'_>, poll: &Poll) -> Result<
         outline => outline?,
     };
 
-    let mut faults = list_faults(ctx, poll, version, &outline)?;
+    let (checks, mut faults) = run_checks(ctx, poll, version, &outline)?;
+    for checked in checks {
+        faults.refusals.extend(find_refusal(checked)?);
+    }
     if let Some(Corrections { published, corrected }) = &corrections
         && corrected.id != latest.id
     {
