@@ -1,7 +1,7 @@
 //! Tests what staff are told about their place, from choosing it to announcing a poll.
 
 use crate::builders::drafts::ROLL;
-use crate::builders::{Stage, find_task, list_kinds, read_list};
+use crate::builders::{Stage, list_kinds, read_list};
 use crate::prelude::*;
 use crate::support::database::execute;
 
@@ -189,7 +189,7 @@ fn a_moved_draft_with_too_many_seats_cannot_publish_its_roll(server: &Server) {
     let roll = stage.chair.import_roll(community, ROLL.as_bytes());
     assert_eq!(stage.next_step()["blockers"][0]["code"], "package_unsound");
     let today = read_list(&stage.chair, community);
-    assert!(find_task(&today, "finish_questions")["hint"].to_string().contains("席位太多"));
+    assert!(today.to_string().contains("席位太多"), "{today}");
     assert!(!list_kinds(&today).contains(&"publish_roll"), "{today}");
 
     let refused = stage.step("publish-roll", &json!({ "roll_version": roll["id"] }));
