@@ -13,10 +13,9 @@ use yepiao_flows::governance::duties;
 use yepiao_flows::upkeep::tasks::backlogs::{
     self, Backlog, BacklogKind, CommunityBacklogs, PollBacklogs,
 };
-use yepiao_flows::{Explanation, Refusal};
-use yepiao_server::http::{problem, reply};
+use yepiao_server::http::reply;
 use yepiao_server::views::law::Citation;
-use yepiao_server::views::plan::PlanStage;
+use yepiao_server::views::plan::{PlanStage, describe_blocker};
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::{
     Access, Page, PageQuery, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes,
@@ -179,16 +178,6 @@ struct OpeningBlocker {
     words: BilingualText,
 }
 
-impl OpeningBlocker {
-    fn new(refusal: Refusal, explanation: Option<Explanation>) -> Self {
-        let (code, messages) = problem::describe_refusal(refusal);
-        Self {
-            code,
-            words: explanation.map_or(messages, |explanation| explanation.messages).into(),
-        }
-    }
-}
-
 /// A pending task.
 #[derive(Serialize, ToSchema)]
 struct Task {
@@ -223,10 +212,8 @@ impl From<PollBacklogs> for PollWork {
         let title = poll.title_with_scope();
         let state = poll.phase();
         let until = until.map(to_rfc3339);
-        let blockers = blockers
-            .into_iter()
-            .map(|(refusal, explanation)| OpeningBlocker::new(refusal, explanation))
-            .collect();
+        let blockers = blockers.into_iter().map(|refusal| describe_blocker(&poll, refusal));
+        let blockers = blockers.map(|(code, words)| OpeningBlocker { code, words }).collect();
         let decided_nothing = poll.has_decided_nothing();
         let ballot = poll.has_signed_ballots().then_some(BallotKind::Signed);
 

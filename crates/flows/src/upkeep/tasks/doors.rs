@@ -4,11 +4,10 @@ use yepiao_assembly::course::Phase;
 use yepiao_election::language::Text;
 use yepiao_election::outcome::least_participation;
 use yepiao_election::weight::Weight;
-use yepiao_store::voting::slip_delivery;
 
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::backlog_words::describe_backlog;
-use crate::upkeep::tasks::backlogs::BacklogKind;
+use crate::upkeep::tasks::backlogs::{BacklogKind, count_undelivered_slips};
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
@@ -17,11 +16,9 @@ use crate::voting::casting::estimate::Estimate;
 use crate::voting::casting::insight::Insight;
 use crate::voting::casting::request_states;
 use crate::voting::casting::turnout::{self, Turnout};
-use crate::voting::doors::register;
-use crate::voting::paper::closing;
 use crate::voting::polls;
 use crate::voting::team;
-use crate::voting::timeline::{self, PhaseProgress, VotingProgress};
+use crate::voting::timeline::VotingProgress;
 use crate::{Context, Result};
 
 /// How many days before the last day of voting to suggest an extension, if turnout is below two
@@ -58,7 +55,7 @@ fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>>
     }
 }
 
-/// Warns after voting that turnout is below two thirds, once the boxes have been emptied.
+/// Warns after voting that turnout is below two thirds. The boxes must have been emptied.
 pub(super) fn warn_of_shortfall(
     ctx: &mut Context<'_>,
     facts: &PollFacts<'_>,
@@ -69,10 +66,6 @@ pub(super) fn warn_of_shortfall(
     let Some([zh, en]) = describe_shortfall(least_participation(entitled), took_part) else {
         return Ok(None);
     };
-
-    if closing::envelope_deadline(ctx, poll)?.is_some() {
-        return Ok(None);
-    }
 
     Ok(Some([
         format!("参与的业主离三分之二还差 {zh}。不够也要计票、公布，以后才能重新表决。"),
@@ -132,14 +125,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     let due = find_readiness_day(poll)?;
     // The number of voters who can stay away without turnout falling below two thirds.
     let mut spare_count = usize::MAX;
-    if poll.phase() == Phase::Open
-        && let Some(PhaseProgress::Voting(VotingProgress {
-            turnout,
-            required_turnout,
-            estimate,
-            ..
-        })) = timeline::load_phase_progress(ctx, &facts.counted.access, poll)?
-    {
+    if let Some(&VotingProgress { turnout, required_turnout, ref estimate, .. }) = facts.turnout {
         let estimate = estimate.as_ref();
         let took_part = estimate.map_or(turnout.took_part, |estimate| estimate.took_part);
         if !required_turnout.within(took_part) {
@@ -149,14 +135,11 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
         }
     }
 
-    let count =
-        match facts.counted.tasks.iter().find(|backlog| backlog.kind == BacklogKind::Deliveries) {
-            Some(backlog) => usize::try_from(backlog.count)?,
-            None if slip_delivery::has_slips(ctx.conn, &poll.row.id)? => {
-                register::count_due_deliveries(ctx, &facts.counted.access, poll)?
-            }
-            None => 0,
-        };
+    let backlog = facts.counted.tasks.iter().find(|one| one.kind == BacklogKind::Deliveries);
+    let count = usize::try_from(match backlog {
+        Some(backlog) => backlog.count,
+        None => count_undelivered_slips(ctx, &facts.counted.access, poll)?,
+    })?;
     let task = describe_backlog(BacklogKind::Deliveries, count).filter(|_| count > 0);
     let Some(task) = task.and_then(|task| super::paper_only::adapt_delivery(task, poll, count))
     else {
