@@ -2,7 +2,7 @@
 
 use yepiao_api::ROUTES;
 pub use yepiao_api::{election_openapi, openapi};
-use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_flows::voting::convening::log::continuity::Replication;
 pub use yepiao_server::{
     Keys, Rates, Running, Settings, Sms, StartFault, Time, Way, check_identity,
 };

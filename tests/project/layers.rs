@@ -1,4 +1,4 @@
-//! Rules about imports that Cargo cannot enforce: the order of the areas in `flows`, the
+//! Rules about imports that Cargo cannot enforce: the order of areas and stages in `flows`, the
 //! independence of the routes, and what the pure layers may not use. Every path in every source
 //! file is checked, also in macros and attributes.
 
@@ -8,6 +8,9 @@ use crate::sources::{Name, module_of, names, read_sources};
 
 /// The areas from lowest to highest. A flow may only use its own area and earlier ones.
 const AREAS: [&str; 6] = ["base", "accounts", "owners", "voting", "governance", "upkeep"];
+
+/// The stages of `flows::voting`, in the order of an election. The same rule applies to them.
+const STAGES: [&str; 5] = ["convening", "balloting", "results", "reports", "guidance"];
 
 /// The folders whose modules are sorted into areas.
 const WITH_AREAS: [&str; 3] = ["crates/store/src/", "crates/flows/src/", "crates/api/src/"];
@@ -158,22 +161,6 @@ const ABOVE_ELECTION: &[&str] = &[
 /// The one module that all routes may use.
 const STAFF_LISTS: &str = "crates/api/src/list/";
 
-const POLLS: &str = "crates/flows/src/voting/polls/";
-
-/// Modules of `flows::voting` that build on `polls`, which therefore may not name them.
-const ABOVE_POLLS: &[&str] = &[
-    "opening",
-    "casting",
-    "counting",
-    "doors",
-    "paper",
-    "obligations",
-    "timeline",
-    "review",
-    "ties",
-    "restart",
-];
-
 #[derive(Debug, PartialEq)]
 struct Violation {
     file: String,
@@ -239,20 +226,23 @@ fn broken_module_rule(file: &str, name: &Name) -> Option<&'static str> {
         ["yepiao_flows"] => {
             hides_area(name).then_some("this import hides its area: list it in REEXPORTED")
         }
-        ["yepiao_flows", area, ..] => {
+        ["yepiao_flows", area, inner @ ..] => {
             let position = AREAS.iter().position(|known| known == area)?;
             if touches_area(name, &AREAS[position + 1..]) {
                 return Some(
                     "a flow may not name a later area: move the code down, or call it through flows::reactions",
                 );
             }
-            let is_above = || {
-                ABOVE_POLLS
-                    .iter()
-                    .any(|above| touches(name, &format!("yepiao_flows::voting::{above}")))
+            let later = match (*area, inner.first()) {
+                ("voting", Some(stage)) => STAGES.iter().position(|known| known == stage)? + 1,
+                // `voting/mod.rs` may not re-export a stage, which would hide it.
+                ("voting", None) => 0,
+                _ => return None,
             };
-            (file.starts_with(POLLS) && is_above())
-                .then_some("polls may not name the flows that build on it")
+            STAGES[later..]
+                .iter()
+                .any(|stage| touches(name, &format!("yepiao_flows::voting::{stage}")))
+                .then_some("a stage may not name a later one: move the code, or call it through flows::reactions")
         }
         _ => None,
     }
@@ -262,6 +252,10 @@ fn is_outside_known_areas(file: &str) -> bool {
     let Some(inner) = WITH_AREAS.iter().find_map(|folder| file.strip_prefix(folder)) else {
         return false;
     };
+    if let Some(inner) = file.strip_prefix("crates/flows/src/voting/") {
+        return inner != "mod.rs"
+            && !inner.split_once('/').is_some_and(|(folder, _)| STAGES.contains(&folder));
+    }
     !matches!(inner, "lib.rs" | "enums.rs" | "ids.rs")
         && file != REACTIONS
         && !file.starts_with(STAFF_LISTS)
@@ -277,7 +271,7 @@ fn violations(file: &str, source: &str) -> Vec<Violation> {
             file: file.into(),
             line: 1,
             path: file.into(),
-            rule: "is in no area".into(),
+            rule: "is in no area or stage".into(),
         });
     }
 
@@ -311,17 +305,14 @@ fn every_path_in_the_import_rules_exists() {
     let exists = |start: &str| files.iter().any(|(name, _)| name.starts_with(start));
 
     let allowed = RESTRICTIONS.iter().flat_map(|restriction| restriction.allowed_in);
-    let listed = allowed.chain(AUDITABLE_COMMANDS).chain(&WITH_AREAS).chain(&[
-        REACTIONS,
-        STAFF_LISTS,
-        POLLS,
-    ]);
+    let listed =
+        allowed.chain(AUDITABLE_COMMANDS).chain(&WITH_AREAS).chain(&[REACTIONS, STAFF_LISTS]);
     let mut gone: Vec<String> =
         listed.filter(|start| !exists(start)).map(ToString::to_string).collect();
 
     let areas = AREAS.iter().map(|area| format!("crates/flows/src/{area}"));
     let modules =
-        areas.chain(ABOVE_POLLS.iter().map(|above| format!("crates/flows/src/voting/{above}")));
+        areas.chain(STAGES.iter().map(|stage| format!("crates/flows/src/voting/{stage}")));
     gone.extend(
         modules.filter(|module| !exists(&format!("{module}/")) && !exists(&format!("{module}.rs"))),
     );
@@ -402,7 +393,7 @@ fn commands_for_auditors_use_only_election_and_crypto() {
 }
 
 #[test]
-fn imports_between_routes_and_upward_from_polls_are_reported() {
+fn imports_between_routes_are_reported() {
     let card = "crates/api/src/owners/rolls/card.rs";
     assert_violations(
         card,
@@ -427,27 +418,36 @@ fn imports_between_routes_and_upward_from_polls_are_reported() {
         "use crate::owners::rolls::units; use yepiao_server::views; pub(crate) struct Card;",
         &[],
     );
+}
 
-    let plan = "crates/flows/src/voting/polls/plan.rs";
-    assert_violations(
-        plan,
-        "use crate::voting::{counting, log};",
-        &[(1, "yepiao_flows::voting::counting")],
-    );
+#[test]
+fn a_stage_cannot_import_from_a_later_stage() {
+    for (own, stage) in STAGES.iter().enumerate() {
+        for (other, named) in STAGES.iter().enumerate() {
+            let found = violations(
+                &format!("crates/flows/src/voting/{stage}/one.rs"),
+                &format!("use crate::voting::{named}::other;"),
+            );
+            assert_eq!(found.len(), usize::from(other > own), "{stage} names {named}");
+        }
+    }
+
+    let plan = "crates/flows/src/voting/convening/polls/plan.rs";
     assert_violations(plan, "use crate::voting;", &[(1, "yepiao_flows::voting")]);
     assert_violations(
-        "crates/flows/src/voting/timeline.rs",
-        "use crate::voting::{counting, polls};",
-        &[],
+        "crates/flows/src/voting/mod.rs",
+        "pub use self::results::counting;",
+        &[(1, "yepiao_flows::voting::results::counting")],
     );
 }
 
 #[test]
 fn a_flow_cannot_import_from_a_later_area() {
     for (own, area) in AREAS.iter().enumerate() {
+        let folder = if *area == "voting" { "voting/guidance" } else { area };
         for (other, named) in AREAS.iter().enumerate() {
             let found = violations(
-                &format!("crates/flows/src/{area}/one.rs"),
+                &format!("crates/flows/src/{folder}/one.rs"),
                 &format!("use crate::{named}::other;"),
             );
             assert_eq!(found.len(), usize::from(other > own), "{area} names {named}");
@@ -494,6 +494,7 @@ fn a_flow_cannot_import_from_a_later_area() {
 fn a_module_outside_the_areas_is_reported() {
     for file in [
         "crates/flows/src/cast.rs",
+        "crates/flows/src/voting/cast.rs",
         "crates/store/src/misc/ballot.rs",
         "crates/api/src/polls/mod.rs",
     ] {
@@ -562,7 +563,7 @@ fn forbidden_dependencies_are_detected_in_every_form() {
         &[],
     );
     assert_violations(
-        "crates/flows/src/voting/cast.rs",
+        "crates/flows/src/voting/balloting/cast.rs",
         "use std::time::SystemTime;",
         &[(1, "std::time::SystemTime")],
     );

@@ -1,4 +1,4 @@
-//! The calls from an earlier area into a later one. This is the only module that every area may
+//! The calls from an earlier area or stage into a later one. This is the only module that every area may
 //! call and that may call every area.
 //!
 //! Each function runs inside its caller's transaction, at the place of the call, so the caller
@@ -21,8 +21,10 @@ use crate::governance::lists::lapses;
 use crate::governance::petitions::initiator::Initiator;
 use crate::governance::terms;
 use crate::owners::rolls::Unit;
-use crate::voting::objections::{self, ObjectionInput};
-use crate::voting::{nominations, polls};
+use crate::voting::convening::{nominations, polls};
+pub(super) use crate::voting::results::disputed_envelopes::publish as after_envelope_disputed;
+use crate::voting::results::objections::{self, ObjectionInput};
+use crate::voting::results::{disclosure, finality, rulings};
 use crate::{CommunityAccess, Context, Result};
 
 /// Checks the codes that a staff member entered, and consumes them if all are correct.
@@ -40,8 +42,8 @@ pub(super) fn after_invitation_accepted(
     invitation: &Invitation,
     account: &AccountId,
 ) -> Result<()> {
-    crate::voting::team::admit_invited(ctx, invitation, account)?;
-    crate::voting::team::appoint_invited(ctx, invitation, account)
+    crate::voting::balloting::team::admit_invited(ctx, invitation, account)?;
+    crate::voting::balloting::team::appoint_invited(ctx, invitation, account)
 }
 
 /// Dismisses a person from every poll in which they have the role that is being removed.
@@ -65,7 +67,7 @@ pub(super) fn after_roll_changed(
     let addresses: Vec<&UnitAddress> = saved.iter().map(|unit| &unit.address).collect();
 
     nominations::follow_roll(ctx, community)?;
-    crate::voting::late_owners::follow_roll(ctx, community, by, &addresses)?;
+    crate::voting::balloting::late_owners::follow_roll(ctx, community, by, &addresses)?;
     terms::compare_with_roll(ctx, community, by, saved)
 }
 
@@ -112,7 +114,7 @@ pub(super) fn offer_late_owner(
     poll: &PollId,
     claim: &Claim,
 ) -> Result<Option<u64>> {
-    crate::voting::late_owners::request_review(ctx, access, poll, claim)
+    crate::voting::balloting::late_owners::request_review(ctx, access, poll, claim)
 }
 
 /// Files an objection to a poll's roll for a claim that was confirmed after the roll was frozen.
@@ -124,6 +126,23 @@ pub(super) fn after_late_claim(
     let objection = ObjectionInput { about: ObjectionTopic::Roll.as_str().to_owned(), statement };
     objections::submit(ctx, poll, &objection, Submitter::Staff)?;
     Ok(())
+}
+
+/// Has the poll's disclosure checked for changes when the transaction ends.
+pub(super) fn after_poll_locked(ctx: &mut Context<'_>, poll: &polls::Poll) -> Result<()> {
+    disclosure::watch(ctx, poll)
+}
+
+pub(super) fn is_recount_running(ctx: &mut Context<'_>, poll: &polls::Poll) -> Result<bool> {
+    Ok(rulings::find_count_under_review(ctx, poll)?.is_some())
+}
+
+/// Makes the result final, unless it is waiting for a ruling.
+pub(super) fn after_objection_period(
+    ctx: &mut Context<'_>,
+    poll: &mut polls::LockedPoll,
+) -> Result<()> {
+    finality::finalize_by_timer(ctx, poll)
 }
 
 /// Applies the elections and recalls of final polls to the committee.
@@ -169,10 +188,10 @@ pub(super) fn before_account_locked_out(
     account: &AccountId,
     lock_out: LockOut,
 ) -> Result<()> {
-    crate::voting::team::check_may_lock_out(ctx, actor, account, lock_out)
+    crate::voting::results::staffing::check_may_lock_out(ctx, actor, account, lock_out)
 }
 
 /// Updates the results that `actor` chairs, after she removed a role or her reset link was used.
 pub(super) fn after_account_locked_out(ctx: &mut Context<'_>, actor: &AccountId) -> Result<()> {
-    crate::voting::team::disclose_lock_out(ctx, actor)
+    crate::voting::results::staffing::disclose_lock_out(ctx, actor)
 }

@@ -50,7 +50,7 @@ use rand_core::Rng as _;
 use stage::Stage;
 use yepiao_election::language::Language;
 use yepiao_election::serial::Serial;
-use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_flows::voting::convening::log::continuity::Replication;
 use yepiao_server::signals::OnHangUp;
 use yepiao_server::{Job, JobFailure, Keys, Rates, Service, Settings, Sms, SpareSlip, Time, Tour};
 

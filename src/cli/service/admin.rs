@@ -6,7 +6,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
-use yepiao_flows::voting::log::RestoreVerdict;
+use yepiao_flows::voting::convening::log::RestoreVerdict;
 use yepiao_server::{Provider, Service};
 use yepiao_store::Timestamp;
 use yepiao_store::ids::{CommunityId, PollId};

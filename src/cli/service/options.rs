@@ -8,7 +8,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 use yepiao_election::rules::{HolidayTable, RulesFault};
 use yepiao_flows::base::secrets::Secrets;
-use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_flows::voting::convening::log::continuity::Replication;
 use yepiao_server::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Time};
 use yepiao_store::{self as store, Connection, Link, TimeDelta, Timestamp};
 use zeroize::Zeroizing;

@@ -6,7 +6,7 @@ use yepiao_flows::Error;
 use yepiao_flows::accounts::roles::{Permission, Role};
 use yepiao_flows::accounts::{invite, staff};
 use yepiao_flows::base::fields;
-use yepiao_flows::voting::team;
+use yepiao_flows::voting::balloting::team;
 use yepiao_server::http::{reply, staff_sms};
 use yepiao_server::views::invitations::{Invitation, Link};
 use yepiao_server::{

@@ -9,7 +9,7 @@ use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks;
 use yepiao_flows::owners::pass::{self, IssuedPass, Owner, RequestedCode};
 use yepiao_flows::owners::remembered::{self, End};
-use yepiao_flows::voting::casting::ballot_access;
+use yepiao_flows::voting::balloting::casting::ballot_access;
 use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
 use yepiao_server::views::identity_checks::AdvanceCheck;

@@ -8,7 +8,7 @@ use yepiao_flows::accounts::communities;
 use yepiao_flows::owners::phone_changes::removal;
 use yepiao_flows::owners::{pass, rolls};
 use yepiao_flows::upkeep::home::{self, Home};
-use yepiao_flows::voting::disclosure::own_ballots::BallotNote;
+use yepiao_flows::voting::balloting::casting::own_ballots::BallotNote;
 use yepiao_server::http::reply;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::claims::OwnClaim;

@@ -11,7 +11,7 @@ use yepiao_flows::upkeep::overview::{
     self, ChairState, CommitteeProblem, CommunityOverview, Deadline, DeadlineKind, PollOverview,
 };
 use yepiao_flows::upkeep::tasks::label_duty;
-use yepiao_flows::voting::casting::turnout::Turnout;
+use yepiao_flows::voting::balloting::casting::turnout::Turnout;
 use yepiao_server::http::reply;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::PeopleAndArea;

@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 use yepiao_flows::Permission;
 use yepiao_flows::base::files;
 use yepiao_flows::governance::take_downs;
-use yepiao_flows::voting::annexes;
+use yepiao_flows::voting::convening::annexes;
 use yepiao_server::http::download::send_annex;
 use yepiao_server::http::reply;
 use yepiao_server::{Access, Answer, Call, PathParams, Public, Router, StaffCall, add_routes};

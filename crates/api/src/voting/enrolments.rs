@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Context;
-use yepiao_flows::voting::enrolments::{link, queue};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::enrolments::{link, queue};
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::{

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::late_owners::{self, WaitingChange};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::late_owners::{self, WaitingChange};
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::views::claims::{SecondReview, SecondVerdict};
 use yepiao_server::views::rolls::Address;

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use serde::Deserialize;
 use yepiao_flows::owners::rolls;
-use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::voting::shares::{self, ShareTable};
+use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::convening::shares::{self, ShareTable};
+use yepiao_flows::voting::results::approved_costs;
 use yepiao_flows::{Context, Error, Permission, Refusal, write_error};
 use yepiao_server::http::reply;
 use yepiao_server::render::print::notice_data::render_share_sheet;
@@ -45,7 +46,9 @@ fn load_table(
     query: &FinalSumQuery,
 ) -> Result<Arc<ShareTable>, Error> {
     match query.final_sum {
-        Some(amount) => shares::split_final_sum(ctx, poll, query.item.unwrap_or(0).into(), amount),
+        Some(amount) => {
+            approved_costs::split_final_sum(ctx, poll, query.item.unwrap_or(0).into(), amount)
+        }
         None => Ok(shares::find_table(ctx, poll)?.ok_or(Refusal::NoShares)?),
     }
 }

@@ -13,7 +13,7 @@ use yepiao_store::owners::{claim, roll_unit};
 use yepiao_store::voting::nomination;
 
 use crate::accounts::audit;
-use crate::voting::nominations;
+use crate::voting::convening::nominations;
 use crate::{CommunityAccess, Context, Permission, Result};
 
 /// An audit entry with its ids resolved to names and addresses.

@@ -13,7 +13,8 @@ use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::rehearsal;
 use crate::base::clock::{self, ClockJump, MAX_DOWNTIME, Tolerance};
-use crate::voting::{early_end, polls};
+use crate::voting::balloting::early_end;
+use crate::voting::convening::polls;
 use crate::{Context, Error, Result};
 
 /// How far the clock may have moved since the person read it.

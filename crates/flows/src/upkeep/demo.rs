@@ -6,8 +6,8 @@ use yepiao_election::serial::Serial;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, voter};
 
-use crate::voting::opening::slips::{self, SlipLookup};
-use crate::voting::polls;
+use crate::voting::balloting::opening::slips::{self, SlipLookup};
+use crate::voting::convening::polls;
 use crate::{Context, Error, Result};
 
 /// The stage of the poll, as the tour shows it.

@@ -19,11 +19,12 @@ use crate::governance::lists::{self, NamedList};
 use crate::owners::pass::{self, Owner};
 use crate::owners::rolls::{self, Unit, lookup};
 use crate::owners::{claims, identity_checks, phone_changes};
-use crate::voting::casting::ballot_access;
-use crate::voting::casting::factor::mask_phone;
-use crate::voting::casting::request_states::{self, RequestProgress};
-use crate::voting::disclosure::own_ballots::{self, BallotNote};
-use crate::voting::{nominations, own_objections, polls};
+use crate::voting::balloting::casting::ballot_access;
+use crate::voting::balloting::casting::factor::mask_phone;
+use crate::voting::balloting::casting::own_ballots::{self, BallotNote};
+use crate::voting::balloting::casting::request_states::{self, RequestProgress};
+use crate::voting::convening::{nominations, polls};
+use crate::voting::results::own_objections;
 use crate::{Context, Error, Refusal, Result};
 
 /// Each list costs several queries. Responses to older lists are shown on those lists' own pages.

@@ -20,7 +20,7 @@ use yepiao_store::{self as store, Connection, MigrationError, StoreError};
 
 use crate::Error;
 use crate::accounts::audit;
-use crate::voting::log;
+use crate::voting::convening::log;
 
 /// The reason why a move failed.
 #[derive(Debug, thiserror::Error)]

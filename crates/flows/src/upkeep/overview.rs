@@ -28,10 +28,10 @@ use crate::base::{column, law};
 use crate::governance::duties::{self, CommunityOverviewData};
 use crate::owners::rolls;
 use crate::upkeep::tasks::{self, Area, CommunityFacts, Task, Urgency};
-use crate::voting::casting::turnout::Turnout;
-use crate::voting::filing::{self, FilingWait};
-use crate::voting::notices;
-use crate::voting::polls::{self, Poll};
+use crate::voting::balloting::casting::turnout::Turnout;
+use crate::voting::convening::notice_records;
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::reports::filing::{self, FilingWait};
 use crate::{Context, Result};
 
 /// Number of communities whose polls are in memory at once.
@@ -244,7 +244,7 @@ fn load_polls(ctx: &mut Context<'_>, communities: &[&CommunityId]) -> Result<Vec
 
     polls::load_origins(ctx, &mut polls)?;
     polls::load_decisions(ctx, &mut polls)?;
-    notices::load_meeting_notices(ctx, &mut polls)?;
+    notice_records::load_meeting_notices(ctx, &mut polls)?;
     Ok(polls)
 }
 

@@ -1,43 +1,10 @@
 //! Flows for a poll, from its draft to the filed result.
+//!
+//! The stages are in the order of an election, and each imports only earlier ones: [`convening`],
+//! [`balloting`], [`results`], [`reports`] and [`guidance`].
 
-pub mod annexes;
-pub mod basis;
-pub mod card;
-pub mod casting;
-pub mod check_offer;
-pub mod chronology;
-pub mod counting;
-pub mod disclosure;
-pub mod documents;
-pub mod doors;
-pub(crate) mod early_end;
-pub mod enrolments;
-pub mod exact_figures;
-pub mod filing;
-pub mod findings;
-pub mod headline;
-mod holiday_review;
-pub mod late_owners;
-pub mod log;
-pub mod mandates;
-pub mod memos;
-pub mod next_vote;
-pub mod nominations;
-pub mod notices;
-pub mod objections;
-pub mod obligations;
-pub mod opening;
-pub mod own_objections;
-pub mod paper;
-pub mod periods;
-mod place_review;
-pub mod polls;
-pub mod repeat;
-pub mod restart;
-pub mod review;
-pub mod rulings;
-pub mod shares;
-pub mod team;
-pub mod ties;
-pub mod time_stamps;
-pub mod timeline;
+pub mod balloting;
+pub mod convening;
+pub mod guidance;
+pub mod reports;
+pub mod results;

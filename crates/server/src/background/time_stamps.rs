@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use actix_web::web;
 use yepiao_flows::Error;
-use yepiao_flows::voting::time_stamps;
+use yepiao_flows::voting::convening::time_stamps;
 use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::StampAuthority;

@@ -1,5 +1,5 @@
 //! Identifies voters through a real-name service (实名认证; level `official`).
-//! [`yepiao_flows::voting::casting::official`] decides what to do with its report.
+//! [`yepiao_flows::voting::balloting::casting::official`] decides what to do with its report.
 //!
 //! The real-name service is reached through an adapter, called the bridge. No provider's library is
 //! used, because every provider has its own interface and each operator uses only one provider. The

@@ -17,7 +17,7 @@ use actix_web::web;
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::communities;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::polls;
 use yepiao_store::ids::{CommunityId, PollId};
 
 use crate::http::call::Call;

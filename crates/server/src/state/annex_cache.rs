@@ -4,7 +4,7 @@
 use std::io::Write as _;
 use std::sync::Arc;
 
-use yepiao_flows::voting::annexes;
+use yepiao_flows::voting::convening::annexes;
 use yepiao_flows::{Error, write_error};
 use yepiao_store::base::file::File;
 

@@ -7,7 +7,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use jsonwebtoken::{Algorithm, Header, Validation};
 use serde::{Deserialize, Serialize};
 use yepiao_election::rules::Identification;
-use yepiao_flows::voting::casting::session::IdentifiedVoter;
+use yepiao_flows::voting::balloting::casting::session::IdentifiedVoter;
 use yepiao_store::ids::{CastSessionId, PollId, SlipId};
 use yepiao_store::{TimeDelta, Timestamp};
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::owners::claims;
-use yepiao_flows::voting::late_owners::{OwnerChange, Verdict};
+use yepiao_flows::voting::balloting::late_owners::{OwnerChange, Verdict};
 use yepiao_store::ids::AccountId;
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::voting::late_owner::LateOwnerState;

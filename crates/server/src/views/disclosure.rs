@@ -3,7 +3,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_election::disclosure::{Disclosure, Level, Line};
-use yepiao_flows::voting::disclosure::second_tally::SecondTally;
+use yepiao_flows::voting::results::disclosure::second_tally::SecondTally;
 
 use crate::views::polls::BilingualText;
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_flows::voting::casting::estimate::Estimate;
+use yepiao_flows::voting::balloting::casting::estimate::Estimate;
 
 use crate::views::PeopleAndArea;
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_flows::voting::nominations::ListedNomination;
+use yepiao_flows::voting::convening::nominations::ListedNomination;
 use yepiao_store::voting::nomination::NominationStatus;
 
 use crate::{Rfc3339, to_rfc3339};

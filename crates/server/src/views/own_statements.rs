@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_flows::governance::issues::approval::HeldReplies;
 use yepiao_flows::governance::issues::own::OwnIssue;
 use yepiao_flows::owners::raisers::Addition;
-use yepiao_flows::voting::own_objections::OwnObjection;
+use yepiao_flows::voting::results::own_objections::OwnObjection;
 use yepiao_store::governance::issue::{IssueState, Party};
 use yepiao_store::voting::objection::{ObjectionDecision, ObjectionTopic};
 use zeroize::Zeroizing;

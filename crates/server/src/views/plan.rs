@@ -7,8 +7,8 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::plan::Stage;
 use yepiao_flows::Refusal;
-use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::voting::review::{Concern, WarnedStep};
+use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::guidance::review::{Concern, WarnedStep};
 
 use crate::Rfc3339;
 use crate::http::problem;

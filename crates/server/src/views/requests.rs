@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_flows::voting::casting::request_states::{RequestProgress, RequestState};
-use yepiao_flows::voting::casting::requests::Way;
+use yepiao_flows::voting::balloting::casting::request_states::{RequestProgress, RequestState};
+use yepiao_flows::voting::balloting::casting::requests::Way;
 
 use crate::{Rfc3339, to_rfc3339};
 

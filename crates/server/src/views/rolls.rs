@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_election::roll::{self, Change, Facet, MaskedUnit, MaskedVoter, UnitAddress, UnitUse};
 use yepiao_election::weight::Weight;
 use yepiao_flows::owners::rolls::{official_totals, unknown};
-use yepiao_flows::voting::late_owners::Disclosure;
+use yepiao_flows::voting::balloting::late_owners::Disclosure;
 
 use crate::Rfc3339;
 use crate::http::page::{PageQuery, parse_cursor_key};

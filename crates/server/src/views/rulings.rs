@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Refusal;
-use yepiao_flows::voting::rulings::{self, RulingKind, RulingState};
+use yepiao_flows::voting::results::rulings::{self, RulingKind, RulingState};
 
 use crate::Rfc3339;
 use crate::state::clock::to_rfc3339;

@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_assembly::fund::Cost;
 use yepiao_election::roll::{UnitAddress, UnitUse};
-use yepiao_flows::voting::shares::{ShareTable, UnitShares, VoterShare};
+use yepiao_flows::voting::convening::shares::{ShareTable, UnitShares, VoterShare};
 
 use crate::http::page::Page;
 use crate::views::rolls::Address;

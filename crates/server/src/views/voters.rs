@@ -3,9 +3,11 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::owners::claims::find_due_day;
-use yepiao_flows::voting::opening::deliveries::{DeliveryRecord, SlipSummary, State as SlipState};
-use yepiao_flows::voting::opening::voters::VoterFilter;
-use yepiao_flows::voting::paper::{PaperState, PaperSummary};
+use yepiao_flows::voting::balloting::opening::deliveries::{
+    DeliveryRecord, SlipSummary, State as SlipState,
+};
+use yepiao_flows::voting::balloting::opening::voters::VoterFilter;
+use yepiao_flows::voting::balloting::paper::{PaperState, PaperSummary};
 use yepiao_store::owners::claim;
 use yepiao_store::owners::claim::{Basis, ClaimStatus, RejectionReason};
 use yepiao_store::voting::paper::InvalidReason;

@@ -10,7 +10,7 @@ use clap::{Arg, ArgAction, ArgMatches};
 use shortcut::DemoShortcut;
 use yepiao_api::ROUTES;
 use yepiao_election::language::Language;
-use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_flows::voting::convening::log::continuity::Replication;
 use yepiao_server::Service;
 
 use super::address::Address;

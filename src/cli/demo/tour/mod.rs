@@ -27,7 +27,7 @@ use scratch::Scratch;
 use visit::Visit;
 use yepiao_election::language::Language;
 use yepiao_flows::base::secrets;
-use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_flows::voting::convening::log::continuity::Replication;
 use yepiao_server::signals::OnHangUp;
 use yepiao_server::{Keys, Service, Settings};
 

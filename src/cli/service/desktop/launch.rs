@@ -5,8 +5,8 @@ use std::net::{Ipv4Addr, TcpListener};
 
 use yepiao_api::ROUTES;
 use yepiao_election::log::note::Note;
-use yepiao_flows::voting::log::RestoreVerdict;
-use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_flows::voting::convening::log::RestoreVerdict;
+use yepiao_flows::voting::convening::log::continuity::Replication;
 use yepiao_server::{Keys, Rates, Running, Service, Settings, Sms, StartFault, Time};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll;

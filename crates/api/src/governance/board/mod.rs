@@ -14,7 +14,7 @@ use yepiao_flows::accounts::{communities, relay};
 use yepiao_flows::base::fields;
 use yepiao_flows::governance::board::{self, FinalCost, NewEntry, PollChange, PollNews};
 use yepiao_flows::governance::duties;
-use yepiao_flows::voting::shares;
+use yepiao_flows::voting::results::approved_costs;
 use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::render::print::board::{render_entry, render_stair_poster};
@@ -287,7 +287,7 @@ fn preview_entry(call: StaffCall, body: Body<BoardWords, MAX_ENTRY_BYTES>) -> Pe
 )]
 fn show_board_defaults(call: StaffCall) -> PendingAnswer {
     call.query(move |ctx, access| {
-        let works = shares::list_approved_costs(ctx, access.community())?.into_iter().map(
+        let works = approved_costs::list_approved_costs(ctx, access.community())?.into_iter().map(
             |(poll, poll_title, cost)| ApprovedProject {
                 poll: poll.into(),
                 poll_title,

@@ -8,7 +8,7 @@ use yepiao_flows::Error;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::{board, lost_periods};
 use yepiao_flows::owners::{claims, rolls};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::download::send_annex;
 use yepiao_server::http::reply;
 use yepiao_server::render::print::board::render_entry;

@@ -17,7 +17,7 @@ use yepiao_flows::accounts::access::CommunityAccess;
 use yepiao_flows::accounts::committee::{self, PollPurpose, StoredTerm};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::terms::{self, CommitteePollRequest, NewMember, Submission};
-use yepiao_flows::voting::polls::VotingMethod;
+use yepiao_flows::voting::convening::polls::VotingMethod;
 use yepiao_flows::{Context, Error, Permission, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;

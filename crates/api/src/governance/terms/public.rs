@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_assembly::term::{Member, Office};
 use yepiao_flows::accounts::{committee, communities};
-use yepiao_flows::voting::disclosure::caveats;
+use yepiao_flows::voting::results::disclosure::caveats;
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::{Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes};

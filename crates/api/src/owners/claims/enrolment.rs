@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::owners::claims::{self, Proof, keys};
 use yepiao_flows::owners::remembered;
-use yepiao_flows::voting::enrolments::own;
+use yepiao_flows::voting::balloting::enrolments::own;
 use yepiao_flows::{Error, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;

@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 use yepiao_flows::base::fields;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::owners::claims::{self, ClaimCredentials, ClaimInput};
-use yepiao_flows::voting::enrolments::own;
+use yepiao_flows::voting::balloting::enrolments::own;
 use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
 use yepiao_server::state::limits::Submission;

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::enrolments::queue::{self, Entry, Part};
+use yepiao_flows::voting::balloting::enrolments::queue::{self, Entry, Part};
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::voters::Claim;

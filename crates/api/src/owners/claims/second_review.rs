@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::late_owners;
+use yepiao_flows::voting::balloting::late_owners;
 use yepiao_server::http::reply;
 use yepiao_server::views::claims::SecondVerdict;
 use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};

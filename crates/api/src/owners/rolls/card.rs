@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_election::log::opening::Maker;
 use yepiao_flows::accounts::roles::Permission;
-use yepiao_flows::voting::card::{self, FlatPollStatus};
+use yepiao_flows::voting::balloting::card::{self, FlatPollStatus};
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::RollVoter;
 use yepiao_server::views::voters::{Claim, PaperListItem, SlipListItem};

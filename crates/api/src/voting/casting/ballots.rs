@@ -6,7 +6,7 @@ use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::ballot::Ballot;
 use yepiao_flows::base::expiry;
-use yepiao_flows::voting::casting::cast::{self, IncomingBallot};
+use yepiao_flows::voting::balloting::casting::cast::{self, IncomingBallot};
 use yepiao_flows::{Error, FieldError, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;
@@ -131,7 +131,7 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
     call.look_up(move |ctx| {
         let digest = Digest::from_base64(&tracker).ok_or(Code::NotFound)?;
         expiry::check_not_erased(ctx, poll.poll_id())?;
-        yepiao_flows::voting::log::check_may_sign(ctx, poll.poll_id())?;
+        yepiao_flows::voting::convening::log::check_may_sign(ctx, poll.poll_id())?;
 
         let leaf = cast::find_leaf(ctx, poll.poll_id(), &digest)?.ok_or(Error::NotFound)?;
         let receipt = cast::sign_receipt(&poll, leaf)?.to_string();

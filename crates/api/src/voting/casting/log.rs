@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::upkeep::retention::record::Audience;
-use yepiao_flows::voting::log;
+use yepiao_flows::voting::convening::log;
 use yepiao_server::background::counting::readers;
 use yepiao_server::http::reply;
 use yepiao_server::state::cast_token::JwkSet;

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Context;
-use yepiao_flows::voting::log::lost_receipts::{self, AcceptedReceipt};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::log::lost_receipts::{self, AcceptedReceipt};
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::{Answer, Body, Call, PathParams, Public, PublicPollPath, Router, add_routes};
 

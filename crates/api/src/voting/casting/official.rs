@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_flows::voting::casting::official::{self, IdentifiedPerson};
+use yepiao_flows::voting::balloting::casting::official::{self, IdentifiedPerson};
 use yepiao_flows::{Context, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::outside::signature::SignedRequest;

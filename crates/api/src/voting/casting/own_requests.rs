@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_election::roll::UnitAddress;
-use yepiao_flows::voting::casting::request_states;
-use yepiao_flows::voting::casting::requests::{self, RequestDetails, Way};
+use yepiao_flows::voting::balloting::casting::request_states;
+use yepiao_flows::voting::balloting::casting::requests::{self, RequestDetails, Way};
 use yepiao_flows::{FieldError, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::views::requests::OwnRequest;

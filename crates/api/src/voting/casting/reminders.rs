@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::casting::reminders;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::casting::reminders;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::{
     Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::Context;
-use yepiao_flows::voting::casting::remote::{self, ReleaseInput};
+use yepiao_flows::voting::balloting::casting::remote::{self, ReleaseInput};
 use yepiao_server::http::reply;
 use yepiao_server::views::sms::SmsUnavailable;
 use yepiao_server::{Answer, Body, Call, Public, Result, Router, add_routes};

@@ -4,9 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::casting::callbacks::{self, Callback};
-use yepiao_flows::voting::casting::requests::{self, RequestKind, Way};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::casting::callbacks::{self, Callback};
+use yepiao_flows::voting::balloting::casting::requests::{self, RequestKind, Way};
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::views::identity_checks::LiveMethod;
 use yepiao_server::{

@@ -10,8 +10,10 @@ use yepiao_crypto::proof::Proof;
 use yepiao_election::rules::{Identification, Revote};
 use yepiao_flows::Context;
 use yepiao_flows::owners::codes::SentCode;
-use yepiao_flows::voting::casting::session::{IdentifiedVoter, PossessionProofInput};
-use yepiao_flows::voting::casting::{self, CastingPoll, advance_check, factor, session};
+use yepiao_flows::voting::balloting::casting::session::{
+    self, IdentifiedVoter, PossessionProofInput,
+};
+use yepiao_flows::voting::balloting::casting::{self, CastingPoll, advance_check, factor};
 use yepiao_server::http::problem::{Code, Problem, refusal_code};
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::BilingualText;

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::casting::void;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::casting::void;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 use yepiao_store::ids::PollId;

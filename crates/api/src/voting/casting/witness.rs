@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::accounts::roles::Permission;
-use yepiao_flows::voting::casting::witness;
+use yepiao_flows::voting::balloting::casting::witness;
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;

@@ -3,7 +3,7 @@
 use actix_web::HttpResponse;
 use actix_web::http::header;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::counting::{self, full_record};
+use yepiao_flows::voting::results::counting::{self, full_record};
 use yepiao_server::{
     Access, Answer, Call, PathParams, PollPath, Public, PublicPollPath, QueryParams, Router,
     StaffCall, add_routes,

@@ -3,7 +3,7 @@
 
 use actix_web::http::Method;
 use actix_web::web;
-use yepiao_flows::voting::counting::{RecordStage, Version};
+use yepiao_flows::voting::results::counting::{RecordStage, Version};
 use yepiao_server::background::counting::{FileKind, get_or_build_record, readers};
 use yepiao_server::http::download::Download;
 use yepiao_server::{

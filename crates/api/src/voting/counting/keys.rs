@@ -2,7 +2,8 @@
 
 use yepiao_election::jws::key_id;
 use yepiao_flows::Error;
-use yepiao_flows::voting::{opening, polls};
+use yepiao_flows::voting::balloting::opening;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::state::cast_token::{Jwk, JwkSet};
 use yepiao_server::{Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes};

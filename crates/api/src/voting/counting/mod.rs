@@ -14,7 +14,7 @@ mod time_stamps;
 mod trustee;
 
 pub(crate) use files::HEAD_PATHS;
-use yepiao_flows::voting::counting::Version;
+use yepiao_flows::voting::results::counting::Version;
 use yepiao_server::Router;
 
 /// Query parameter that selects a version of a corrected result.

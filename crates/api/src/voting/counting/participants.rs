@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Error;
-use yepiao_flows::voting::casting::participants;
+use yepiao_flows::voting::balloting::casting::participants;
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
 use yepiao_server::{

@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
-use yepiao_flows::voting::counting::{self, Progress, TrusteeProgress};
+use yepiao_flows::voting::results::counting::{self, Progress, TrusteeProgress};
 use yepiao_server::http::reply;
 use yepiao_server::{
     Call, PathParams, PendingAnswer, Public, PublicPollPath, Rfc3339, Router, add_routes,

@@ -3,8 +3,8 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_election::stamp::Stamp;
-use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::voting::time_stamps;
+use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::convening::time_stamps;
 use yepiao_flows::{Context, Error, ResultExt as _};
 use yepiao_server::http::reply;
 use yepiao_server::{

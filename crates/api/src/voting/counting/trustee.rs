@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_flows::voting::counting::{self, TrusteeCountView};
+use yepiao_flows::voting::results::counting::{self, TrusteeCountView};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;
 use yepiao_server::{Answer, Call, Public, Router, add_routes};

@@ -8,12 +8,14 @@ use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::casting::insight::Insight;
-use yepiao_flows::voting::doors::homes::{self, Home, HomeReader, HomeState, Mark, NextAction};
-use yepiao_flows::voting::doors::ticks::TickStage;
-use yepiao_flows::voting::doors::{flats, photos};
-use yepiao_flows::voting::opening::deliveries::{self, DeliveryMethod, Filter};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::casting::insight::Insight;
+use yepiao_flows::voting::balloting::doors::homes::{
+    self, Home, HomeReader, HomeState, Mark, NextAction,
+};
+use yepiao_flows::voting::balloting::doors::ticks::TickStage;
+use yepiao_flows::voting::balloting::doors::{flats, photos};
+use yepiao_flows::voting::balloting::opening::deliveries::{self, DeliveryMethod, Filter};
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::{

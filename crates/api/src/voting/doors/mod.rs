@@ -9,8 +9,9 @@ mod visits;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::doors::{photos, unreachable};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::doors::photos;
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::reports::notices;
 use yepiao_server::http::reply;
 use yepiao_server::outside::gateway::host;
 use yepiao_server::{
@@ -77,7 +78,7 @@ fn draft_delivery_notice(call: StaffCall, path: PathParams<PollPath>) -> Pending
     let service = call.shared_service();
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let draft = unreachable::draft_notice(ctx, access, &poll, host(service.public_url()))?;
+        let draft = notices::draft_delivery_notice(ctx, access, &poll, host(service.public_url()))?;
         reply::json(201, &DeliveryNotice { notice: draft.row.id.into() })
     })
 }

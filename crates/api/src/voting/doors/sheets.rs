@@ -3,11 +3,11 @@
 use serde::Deserialize;
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::audit::{self, Action};
-use yepiao_flows::voting::doors::flats::FurtherFlats;
-use yepiao_flows::voting::doors::homes::{self, HomeReader, HomeState};
-use yepiao_flows::voting::doors::register;
-use yepiao_flows::voting::opening::deliveries::Filter;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
+use yepiao_flows::voting::balloting::doors::homes::{self, HomeReader, HomeState};
+use yepiao_flows::voting::balloting::doors::register;
+use yepiao_flows::voting::balloting::opening::deliveries::Filter;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::render::print;
 use yepiao_server::render::print::doors::HomeList;

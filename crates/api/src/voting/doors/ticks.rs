@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::doors::flats;
-use yepiao_flows::voting::doors::ticks::{self, TickEntry, TickStage};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::doors::flats;
+use yepiao_flows::voting::balloting::doors::ticks::{self, TickEntry, TickStage};
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::render::print;
 use yepiao_server::render::print::frame::Frame;

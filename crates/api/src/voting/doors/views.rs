@@ -2,13 +2,15 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_flows::voting::casting::request_states::RequestState;
-use yepiao_flows::voting::casting::requests::{RequestKind, Way};
-use yepiao_flows::voting::doors;
-use yepiao_flows::voting::doors::flats::Flat;
-use yepiao_flows::voting::doors::homes::{Home, HomeState, Mark, NextAction, Registration};
-use yepiao_flows::voting::doors::visits::Outcome;
-use yepiao_flows::voting::opening::deliveries::State as SlipState;
+use yepiao_flows::voting::balloting::casting::request_states::RequestState;
+use yepiao_flows::voting::balloting::casting::requests::{RequestKind, Way};
+use yepiao_flows::voting::balloting::doors;
+use yepiao_flows::voting::balloting::doors::flats::Flat;
+use yepiao_flows::voting::balloting::doors::homes::{
+    Home, HomeState, Mark, NextAction, Registration,
+};
+use yepiao_flows::voting::balloting::doors::visits::Outcome;
+use yepiao_flows::voting::balloting::opening::deliveries::State as SlipState;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::{Rfc3339, to_rfc3339};

@@ -13,13 +13,14 @@ use yepiao_election::record::Edition;
 use yepiao_election::rules::Calendar;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files::{self, Kind, Owner};
-use yepiao_flows::voting::doors::{photos, register};
-use yepiao_flows::voting::notices::Audience;
-use yepiao_flows::voting::opening::deliveries::Filter;
-use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::voting::{
-    annexes, counting, documents, exact_figures, filing, mandates, notices, paper, shares,
-};
+use yepiao_flows::voting::balloting::doors::{photos, register};
+use yepiao_flows::voting::balloting::opening::deliveries::Filter;
+use yepiao_flows::voting::balloting::{mandates, paper};
+use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::convening::{annexes, documents, shares};
+use yepiao_flows::voting::reports::notices::{self, Audience};
+use yepiao_flows::voting::reports::{filing, folders};
+use yepiao_flows::voting::results::{counting, exact_figures, paper_count};
 use yepiao_flows::{Context, Error, InternalError, Permission, write_error};
 use yepiao_server::background::counting::{
     CachedFile, FileBody, FileKind, get_or_build_record, rewrite_record,
@@ -165,14 +166,14 @@ fn build_bundle(
         bundle.add_folder(ctx, poll, folder, name, title)?;
     }
 
-    let paper_count = paper::state(ctx, poll)?;
+    let paper_count = paper_count::state(ctx, poll)?;
     if paper_count.scan.is_some() && !paper_count.is_recount {
-        let (media, bytes) = paper::scan(ctx, poll)?;
+        let (media, bytes) = paper_count::scan(ctx, poll)?;
         let path = format!("计票/纸质票计票单.{}", media.extension());
         bundle.add(&path, &bytes)?;
         bundle.append_uploads("纸质选票计票单", PictureSize::Scan, vec![path])?;
     }
-    if let Some((media, bytes)) = paper::find_earlier_scan(ctx, poll)? {
+    if let Some((media, bytes)) = paper_count::find_earlier_scan(ctx, poll)? {
         let path = format!("计票/重新计票以前的计票单.{}", media.extension());
         bundle.add(&path, &bytes)?;
         bundle.append_uploads("重新计票以前的计票单", PictureSize::Scan, vec![path])?;
@@ -339,7 +340,7 @@ impl BundleWriter {
         title: &str,
     ) -> Result<(), Error> {
         let mut paths = Vec::new();
-        for (page, file) in (1_u32..).zip(documents::list(ctx, poll, folder)?) {
+        for (page, file) in (1_u32..).zip(folders::list(ctx, poll, folder)?) {
             let (_, bytes) = documents::open(ctx, poll, folder, &file.id)?;
             let path = format!("{name}-{page}.{}", file.media.extension());
             self.add(&path, &bytes)?;
@@ -365,7 +366,7 @@ impl BundleWriter {
             .find(|milestone| milestone.phase == Phase::Counted)
             .and_then(|count| count.reached_at);
 
-        for (page, file) in (1_u32..).zip(documents::list(ctx, poll, folder)?) {
+        for (page, file) in (1_u32..).zip(folders::list(ctx, poll, folder)?) {
             let (_, bytes) = documents::open(ctx, poll, folder, &file.id)?;
             let path = format!("计票/开箱照片-{page}.{}", file.media.extension());
             self.add(&path, &bytes)?;

@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
-use yepiao_flows::voting::documents::{self, Operation};
-use yepiao_flows::voting::filing::Revisions;
-use yepiao_flows::voting::{chronology, polls};
+use yepiao_flows::voting::convening::{chronology, documents, polls};
+use yepiao_flows::voting::reports::filing::Revisions;
+use yepiao_flows::voting::reports::folders::{self, Operation};
 use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::{
@@ -120,7 +120,7 @@ struct PollFolder {
 fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        documents::check_access(ctx, access, &poll, &path.folder, Operation::View)?;
+        folders::check_access(ctx, access, &poll, &path.folder, Operation::View)?;
 
         let revisions = Revisions::load(ctx, &poll)?;
         let later = chronology::list_added_after_filing(ctx, &poll)?;
@@ -129,16 +129,11 @@ fn list_documents(call: StaffCall, path: PathParams<FolderPath>) -> PendingAnswe
             .map(|file| PollDocument::new(file, &path.folder, &revisions, &later))
             .collect();
 
-        let mut is_allowed = |operation| match documents::check_access(
-            ctx,
-            access,
-            &poll,
-            &path.folder,
-            operation,
-        ) {
-            Err(Error::Refused(_)) => Ok(false),
-            result => result.map(|()| true),
-        };
+        let mut is_allowed =
+            |operation| match folders::check_access(ctx, access, &poll, &path.folder, operation) {
+                Err(Error::Refused(_)) => Ok(false),
+                result => result.map(|()| true),
+            };
         reply::json(
             200,
             &PollFolder {
@@ -169,14 +164,14 @@ async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Pa
     let path_copy = path.clone();
     call.query_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path_copy.poll)?;
-        Ok(documents::check_access(ctx, access, &poll, &path_copy.folder, Operation::Add)?)
+        Ok(folders::check_access(ctx, access, &poll, &path_copy.folder, Operation::Add)?)
     })
     .await?;
 
     let upload = call.receive_upload(payload, files::Kind::Document).await?;
     call.write(Bytes::from(upload.digest()), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        let file = documents::add(ctx, access, &poll, &path.folder, &upload)?;
+        let file = folders::add(ctx, access, &poll, &path.folder, &upload)?;
 
         let revisions = Revisions::load(ctx, &poll)?;
         let later = chronology::list_added_after_filing(ctx, &poll)?;
@@ -200,7 +195,7 @@ async fn add_document(call: StaffCall, path: PathParams<FolderPath>, payload: Pa
 async fn download_document(call: StaffCall, path: PathParams<DocumentPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        documents::check_access(ctx, access, &poll, &path.folder, Operation::View)?;
+        folders::check_access(ctx, access, &poll, &path.folder, Operation::View)?;
         let document = documents::open(ctx, &poll, &path.folder, &path.file)?;
 
         let details =
@@ -224,7 +219,7 @@ async fn download_document(call: StaffCall, path: PathParams<DocumentPath>) -> A
 fn remove_document(call: StaffCall, path: PathParams<DocumentPath>) -> PendingAnswer {
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        documents::remove(ctx, access, &poll, &path.folder, &path.file)?;
+        folders::remove(ctx, access, &poll, &path.folder, &path.file)?;
         Ok(reply::no_content())
     })
 }

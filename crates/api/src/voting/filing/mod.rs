@@ -9,10 +9,14 @@ use std::collections::HashSet;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_assembly::filing::holds;
-use yepiao_flows::voting::documents::{list as list_documents, list_all, list_folders_of};
-use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions};
-use yepiao_flows::voting::memos::Memo;
-use yepiao_flows::voting::{chronology, polls};
+use yepiao_flows::voting::convening::documents::{list_all, list_folders_of};
+use yepiao_flows::voting::convening::memos::Memo;
+use yepiao_flows::voting::convening::{chronology, polls};
+use yepiao_flows::voting::guidance::filing_steps;
+use yepiao_flows::voting::reports::filing::{
+    self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions,
+};
+use yepiao_flows::voting::reports::folders::list as list_documents;
 use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
@@ -226,7 +230,7 @@ fn show_filing(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
             });
         }
 
-        let gaps = filing::list_missing_steps(ctx, &poll)?.into_iter();
+        let gaps = filing_steps::list_missing_steps(ctx, &poll)?.into_iter();
         let lines = gaps.map(|(key, [zh, en])| FilingItem {
             key: key.into(),
             zh,

@@ -6,7 +6,7 @@ use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks::requests;
 use yepiao_flows::owners::remembered;
 use yepiao_flows::owners::rolls::unknown;
-use yepiao_flows::voting::check_offer;
+use yepiao_flows::voting::balloting::check_offer;
 use yepiao_flows::{FieldError, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;

@@ -6,8 +6,8 @@ use utoipa::ToSchema;
 use yepiao_assembly::nomination::Origin;
 use yepiao_flows::Permission;
 use yepiao_flows::base::files::Kind;
-use yepiao_flows::voting::nominations::{self, PaperNomination};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::nominations::{self, PaperNomination};
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::views::rolls::Unit;
 use yepiao_server::{

@@ -5,7 +5,7 @@ use utoipa::openapi::{RefOr, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
-use yepiao_flows::voting::nominations::FormInput;
+use yepiao_flows::voting::convening::nominations::FormInput;
 use yepiao_server::views::rolls::Address;
 
 /// Year and month of birth.

@@ -13,7 +13,7 @@ mod unchecked;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::voting::nominations::{self, StoredNomination};
+use yepiao_flows::voting::convening::nominations::{self, StoredNomination};
 use yepiao_server::http::reply;
 use yepiao_server::{Result, Rfc3339, Router, to_rfc3339};
 use yepiao_store::ids::{NominationId, PollId};

@@ -3,7 +3,7 @@
 use actix_web::http::header;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_flows::voting::nominations::{self, order};
+use yepiao_flows::voting::convening::nominations::{self, order};
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::{Candidate, WarningView, candidate_view};
 use yepiao_server::{

@@ -12,8 +12,8 @@ use views::{DateRange, Notice, NoticeListItem};
 use yepiao_assembly::notice::{Kind, PartText, Window};
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::voting::notices::Audience;
-use yepiao_flows::voting::{notices, polls};
+use yepiao_flows::voting::convening::{notice_records, polls};
+use yepiao_flows::voting::reports::notices::{self, Audience};
 use yepiao_flows::{Context, Permission};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;
@@ -116,7 +116,7 @@ fn notice_reply(
     ctx: &mut Context<'_>,
     poll: &polls::Poll,
     status: u16,
-    notice: notices::Notice,
+    notice: notice_records::Notice,
 ) -> Result<Reply> {
     let version = notice.row.version;
     Ok(reply::with_version(reply::json(status, &Notice::new(ctx, poll, notice)?)?, version))
@@ -143,7 +143,7 @@ fn list_notices(
         let [after] = page.after_key()?;
 
         let poll = polls::load(ctx, access, &path.poll)?;
-        let items = notices::page(ctx, &poll, &after, limit)?;
+        let items = notice_records::page(ctx, &poll, &after, limit)?;
         reply::json(
             200,
             &Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from),
@@ -200,7 +200,7 @@ fn create_notice(
 fn show_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
         notice_reply(ctx, &poll, 200, notice)
     })
 }
@@ -224,7 +224,7 @@ fn print_sheet(
     let service = call.shared_service();
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let document = if copies.boards {
             notice_data::render_notice_for_boards(ctx, &service, &poll, &notice)?
@@ -254,7 +254,7 @@ fn update_notice(
     let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let version = version?;
         let NoticeDraft { window, parts, places } = body.read()?;
@@ -283,7 +283,7 @@ fn discard_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswe
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
         notices::discard(ctx, access, &notice, version?)?;
         Ok(reply::no_content())
     })
@@ -304,7 +304,7 @@ fn freeze_notice(call: StaffCall, path: PathParams<NoticePath>) -> PendingAnswer
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
         let notice = notices::freeze(ctx, access, &poll, notice, version?)?;
         notice_reply(ctx, &poll, 200, notice)
     })

@@ -3,7 +3,8 @@
 use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::{notices, polls};
+use yepiao_flows::voting::convening::{notice_records, polls};
+use yepiao_flows::voting::reports::notices;
 use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 
 use crate::voting::notices::views::Notice;
@@ -54,7 +55,7 @@ fn drop_place(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let PlaceToDrop { place, reason } = body.read()?;
         let notice = notices::drop_place(ctx, access, notice, &place, &reason)?;
@@ -77,7 +78,7 @@ fn restore_place(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let notice = notices::restore_place(ctx, access, notice, &body.read()?.place)?;
         notice_reply(ctx, &poll, 200, notice)

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_assembly::notice::posting::Seen;
 use yepiao_flows::base::files;
-use yepiao_flows::voting::{notices, polls};
+use yepiao_flows::voting::convening::{notice_records, polls};
+use yepiao_flows::voting::reports::notices;
 use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
@@ -105,7 +106,7 @@ fn list_postings(
         let [after] = page.after_key()?;
 
         let poll = polls::load(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
         let items = notices::list_postings(ctx, &notice, &after, limit)?;
         reply::json(200, &Page::new(items, limit, |row| [row.id.to_string()], Posting::from))
     })
@@ -137,7 +138,7 @@ async fn record_posting(
     let now = call.service().now();
     call.query_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path_copy.poll)?;
-        Ok(notices::load(ctx, &poll, &path_copy.notice).map(drop)?)
+        Ok(notice_records::load(ctx, &poll, &path_copy.notice).map(drop)?)
     })
     .await?;
 
@@ -159,7 +160,7 @@ async fn record_posting(
 
     call.write(request_bytes, move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
 
         let observation = notices::PostingCheck { place: place.clone(), seen: status, at };
         reply::json(
@@ -192,7 +193,7 @@ async fn record_posting(
 async fn show_photo(call: StaffCall, path: PathParams<PostingPath>) -> Answer {
     let pending = call.write_value(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let notice = notice_records::load(ctx, &poll, &path.notice)?;
         Ok::<_, HandlerError>(notices::open_photo(ctx, access, &notice, &path.posting)?)
     });
 

@@ -5,8 +5,9 @@
 use actix_web::HttpResponse;
 use actix_web::http::header;
 use serde::Deserialize;
-use yepiao_flows::voting::notices::{self, Audience, Notice};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::notice_records::Notice;
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::reports::notices::{self, Audience};
 use yepiao_server::http::reply;
 use yepiao_server::render::print::notice_data;
 use yepiao_server::{

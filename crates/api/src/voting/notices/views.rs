@@ -6,7 +6,9 @@ use yepiao_assembly::notice;
 use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::notice::posting::PostingSummary;
 use yepiao_assembly::relay::Enterer;
-use yepiao_flows::voting::{notices, polls};
+use yepiao_flows::voting::convening::notice_records::{self, meaning};
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::reports::notices;
 use yepiao_flows::{Context, InvalidField};
 use yepiao_server::views::{NoticePart, to_notice_parts};
 use yepiao_server::{Result, Rfc3339, to_rfc3339};
@@ -100,8 +102,8 @@ struct DroppedPlace {
     at: Rfc3339,
 }
 
-fn list_dropped_places(notice: &notices::Notice) -> Vec<DroppedPlace> {
-    let to_view = |notices::DroppedPlace { place, reason, at }| DroppedPlace {
+fn list_dropped_places(notice: &notice_records::Notice) -> Vec<DroppedPlace> {
+    let to_view = |meaning::DroppedPlace { place, reason, at }| DroppedPlace {
         place,
         reason,
         at: to_rfc3339(at),
@@ -176,8 +178,8 @@ fn title(text: &notice::Notice) -> String {
         .map_or_default(|part| part.text.clone())
 }
 
-impl From<notices::Notice> for NoticeListItem {
-    fn from(notice: notices::Notice) -> Self {
+impl From<notice_records::Notice> for NoticeListItem {
+    fn from(notice: notice_records::Notice) -> Self {
         Self {
             title: title(&notice.text),
             delivery: notice.is_delivery(),
@@ -194,7 +196,7 @@ impl Notice {
     pub(super) fn new(
         ctx: &mut Context<'_>,
         poll: &polls::Poll,
-        notice: notices::Notice,
+        notice: notice_records::Notice,
     ) -> Result<Self> {
         let missing = notices::list_draft_faults(ctx, poll, &notice)?
             .into_iter()
@@ -205,7 +207,8 @@ impl Notice {
             .flat_map(notice::period::PeriodFault::words)
             .collect();
         let now = ctx.now;
-        let posting_status = notices::posting_summary(ctx, &notice, now)?.map(PostingStatus::from);
+        let posting_status =
+            notice_records::posting_summary(ctx, &notice, now)?.map(PostingStatus::from);
         let boards = notices::plan_boards(ctx, poll, &notice)?.filter(|_| posting_status.is_some());
 
         Ok(Self {
@@ -265,10 +268,10 @@ pub(super) struct PublicNotice {
 }
 
 impl PublicNotice {
-    pub(super) fn new(ctx: &mut Context<'_>, notice: notices::Notice) -> Result<Self> {
+    pub(super) fn new(ctx: &mut Context<'_>, notice: notice_records::Notice) -> Result<Self> {
         let now = ctx.now;
-        let posting_status =
-            notices::posting_summary(ctx, &notice, now)?.ok_or(yepiao_flows::Error::NotFound)?;
+        let posting_status = notice_records::posting_summary(ctx, &notice, now)?
+            .ok_or(yepiao_flows::Error::NotFound)?;
         Ok(Self {
             relayed_by: notice.find_mark(ctx)?,
             dropped_places: list_dropped_places(&notice),

@@ -3,12 +3,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::doors::visits;
-use yepiao_flows::voting::opening::deliveries::{
+use yepiao_flows::voting::balloting::doors::visits;
+use yepiao_flows::voting::balloting::opening::deliveries::{
     self, CorrectionReason, DeliveryMethod, DeliveryReport,
 };
-use yepiao_flows::voting::opening::to_address;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::opening::to_address;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_server::views::rolls::Address;

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::accounts::access;
-use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::voting::team::{self, StaffQuestionKind};
+use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::results::staffing::{self, StaffQuestionKind};
 use yepiao_flows::{CommunityAccess, Context, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::{
@@ -70,7 +70,7 @@ fn load_questions(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> yepiao_flows::Result<StaffQuestions> {
-    let mut questions = team::list_questions(ctx, poll)?;
+    let mut questions = staffing::list_questions(ctx, poll)?;
     // An operator without a role must not learn who has been nominated.
     if access.roles().is_empty() {
         questions.retain(|question| question.kind != StaffQuestionKind::Namesake);
@@ -124,7 +124,7 @@ fn confirm_staff_question(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        team::confirm_question(ctx, access, &poll, &body.read()?.question)?;
+        staffing::confirm_question(ctx, access, &poll, &body.read()?.question)?;
         reply::json(200, &load_questions(ctx, access, &poll)?)
     })
 }

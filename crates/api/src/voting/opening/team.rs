@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::accounts::invite::InvitationLink;
-use yepiao_flows::voting::polls;
-use yepiao_flows::voting::team::{
+use yepiao_flows::voting::balloting::team::{
     self, Colleague, KeyHolders, Member, MemberState, Person, TeamInput,
 };
+use yepiao_flows::voting::convening::polls;
 use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::state::service::Service;

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_flows::voting::opening::trustees::{self, TrusteeCeremony};
+use yepiao_flows::voting::balloting::opening::trustees::{self, TrusteeCeremony};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;
 use yepiao_server::{Answer, Call, Public, Router, add_routes};

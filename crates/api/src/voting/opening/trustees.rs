@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
-use yepiao_flows::voting::opening::trustees::{self, CeremonyState, Link};
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::balloting::opening::trustees::{self, CeremonyState, Link};
+use yepiao_flows::voting::convening::polls;
 use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::state::service::Service;

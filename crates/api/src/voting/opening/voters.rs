@@ -9,10 +9,10 @@ use utoipa::ToSchema;
 use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_election::participants::registrar::Points;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::voting::opening::voters::{
+use yepiao_flows::voting::balloting::opening::voters::{
     self, CredentialSource, FrozenVoters, PreparedVoterList,
 };
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::polls;
 use yepiao_flows::{Error, Permission, Refusal};
 use yepiao_server::http::problem::Problem;
 use yepiao_server::http::reply;

@@ -4,11 +4,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::documents;
-use yepiao_flows::voting::paper::balance::{self, BoxBalance, BoxState};
-use yepiao_flows::voting::paper::box_corrections::{self, Piles};
-use yepiao_flows::voting::paper::{boxes, closing, doubles, seals};
-use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::voting::balloting::paper::balance::{self, BoxBalance, BoxState};
+use yepiao_flows::voting::balloting::paper::box_corrections::{self, Piles};
+use yepiao_flows::voting::balloting::paper::{boxes, closing, doubles, seals};
+use yepiao_flows::voting::convening::documents;
+use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::reports::folders;
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_server::{
@@ -242,7 +243,7 @@ fn show_boxes(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
             boxes: views,
             unsettled: doubles::count_unsettled(ctx, &poll)?,
             balanced,
-            photos: documents::list(ctx, &poll, documents::BALLOT_BOX_FOLDER)?.len(),
+            photos: folders::list(ctx, &poll, documents::BALLOT_BOX_FOLDER)?.len(),
         };
         reply::json(200, &boxes)
     })

@@ -12,9 +12,10 @@ use yepiao_election::record::Edition;
 use yepiao_election::weight::Weight;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
-use yepiao_flows::voting::paper::{CountMethod, CountStep, counters, drafts};
-use yepiao_flows::voting::polls::Poll;
-use yepiao_flows::voting::{counting, exact_figures, paper, polls};
+use yepiao_flows::voting::balloting::paper;
+use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::results::paper_count::{self, CountMethod, CountStep, counters, drafts};
+use yepiao_flows::voting::results::{counting, exact_figures};
 use yepiao_flows::{CommunityAccess, Context, Permission};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;
@@ -110,8 +111,8 @@ struct PaperRestart {
     reason: String,
 }
 
-impl From<paper::CountRestart> for PaperRestart {
-    fn from(restart: paper::CountRestart) -> Self {
+impl From<paper_count::CountRestart> for PaperRestart {
+    fn from(restart: paper_count::CountRestart) -> Self {
         Self { at: to_rfc3339(restart.at), by: restart.by, reason: restart.reason }
     }
 }
@@ -129,7 +130,7 @@ impl Papers {
         ctx: &mut Context<'_>,
         access: &CommunityAccess,
         poll: &Poll,
-        state: paper::PaperProgress,
+        state: paper_count::PaperProgress,
     ) -> Result<Self> {
         Ok(Self {
             balance: state.serials.into(),
@@ -393,14 +394,14 @@ fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
 
-        let own_step = paper::find_own_step(ctx, access, &poll)?;
+        let own_step = paper_count::find_own_step(ctx, access, &poll)?;
         let given_out = paper::count_own_outstanding(ctx, access, &poll)?;
         let own_outstanding = (given_out > 0).then_some(given_out);
 
         let partners = counters::list_partners(ctx, access, &poll)?
             .map(|partners| partners.into_iter().map(PaperPartner::from).collect());
 
-        let state = paper::state(ctx, &poll)?;
+        let state = paper_count::state(ctx, &poll)?;
         let shared = Papers::new(ctx, access, &poll, state)?;
         reply::json(200, &Papers { own_step, partners, own_outstanding, ..shared })
     })
@@ -418,7 +419,7 @@ fn show_papers(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
 fn list_areas(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     call.query(move |ctx, access| {
         let poll = polls::load(ctx, access, &path.poll)?;
-        reply::json(200, &PaperAreas { areas: paper::list_areas(ctx, access, &poll)? })
+        reply::json(200, &PaperAreas { areas: paper_count::list_areas(ctx, access, &poll)? })
     })
 }
 
@@ -492,11 +493,11 @@ fn submit_totals(
             body.read()?;
         let method = method.unwrap_or(CountMethod::Independent);
         let pile = Pile { unused, valid, void, duplicate };
-        let tally = paper::Tally {
+        let tally = paper_count::Tally {
             pile,
             questions: questions.into_iter().map(QuestionTotals::from).collect(),
         };
-        let state = paper::submit_tally(ctx, access, &poll, &tally, method)?;
+        let state = paper_count::submit_tally(ctx, access, &poll, &tally, method)?;
         reply::json(200, &Papers::new(ctx, access, &poll, state)?)
     })
 }
@@ -519,7 +520,7 @@ fn show_totals(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
         let poll = polls::load(ctx, access, &path.poll)?;
         exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
-        let totals = paper::totals(ctx, &poll)?;
+        let totals = paper_count::totals(ctx, &poll)?;
         let view = PaperTotals {
             balance: totals.serials.into(),
             tellers: totals.tellers.into_iter().map(PaperTeller::from).collect(),
@@ -543,7 +544,7 @@ fn print_sheet(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
         let poll = polls::load(ctx, access, &path.poll)?;
         exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
-        let totals = paper::totals(ctx, &poll)?;
+        let totals = paper_count::totals(ctx, &poll)?;
         let tellers = poll.find_required_tellers();
         let frame = Frame::for_poll(ctx, &service, &poll)?;
         let frame = match counting::public_edition(ctx, &poll)? {
@@ -578,7 +579,7 @@ async fn upload_scan(call: StaffCall, path: PathParams<PollPath>, payload: Paylo
     call.write(Bytes::from(scan.digest()), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
         let poll = polls::lock(ctx, access, &path.poll)?;
-        reply::json(200, &PaperScan { scan: paper::save_scan(ctx, access, &poll, &scan)? })
+        reply::json(200, &PaperScan { scan: paper_count::save_scan(ctx, access, &poll, &scan)? })
     })
     .await
 }
@@ -605,7 +606,7 @@ async fn show_scan(call: StaffCall, path: PathParams<PollPath>) -> Answer {
         let poll = polls::load(ctx, access, &path.poll)?;
         exact_figures::check_may_see_paper_totals(ctx, access, &poll)?;
 
-        let scan = paper::scan(ctx, &poll)?;
+        let scan = paper_count::scan(ctx, &poll)?;
         audit::record_in_community(ctx, access, Action::LookedAtPaperSheet, &path.poll, &[])?;
         Ok::<_, HandlerError>(scan)
     });
@@ -638,7 +639,7 @@ fn seal_count(call: StaffCall, path: PathParams<PollPath>, body: Body<PaperScan>
     call.write(body.raw_bytes(), move |ctx, access| {
         polls::load(ctx, access, &path.poll)?;
         let mut poll = polls::lock(ctx, access, &path.poll)?;
-        let sheet = paper::seal(ctx, access, &mut poll, &body.read()?.scan)?;
+        let sheet = paper_count::seal(ctx, access, &mut poll, &body.read()?.scan)?;
         reply::json(200, &SealedSheet { sheet: sheet.to_string() })
     })
 }
@@ -661,7 +662,7 @@ fn restart_count(
 ) -> PendingAnswer {
     call.write(body.raw_bytes(), move |ctx, access| {
         let poll = polls::lock(ctx, access, &path.poll)?;
-        let state = paper::restart_count(ctx, access, &poll, &body.read()?.reason)?;
+        let state = paper_count::restart_count(ctx, access, &poll, &body.read()?.reason)?;
         reply::json(200, &Papers::new(ctx, access, &poll, state)?)
     })
 }

@@ -4,8 +4,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::communities;
-use yepiao_flows::voting::doors::flats::FurtherFlats;
-use yepiao_flows::voting::{paper, polls};
+use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
+use yepiao_flows::voting::balloting::paper;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::render::print::ballots::{
     CoverDetails, Header, count_pages, html, html_with_lists,

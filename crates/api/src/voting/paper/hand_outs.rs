@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::paper::hand_out_lists::{self, Addressee};
-use yepiao_flows::voting::{documents, polls};
+use yepiao_flows::voting::balloting::paper::hand_out_lists::{self, Addressee};
+use yepiao_flows::voting::convening::{documents, polls};
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::to_rfc3339;
 use yepiao_server::{
@@ -150,7 +150,7 @@ fn show_hand_outs(
                 .iter_mut()
                 .find(|one| one.building == list.building && one.stair == list.stair);
             if let Some(stairwell) = stairwell {
-                let photos = documents::list(ctx, &poll, &list.folder())?.len();
+                let photos = documents::list_all(ctx, &poll, &list.folder())?.len();
                 stairwell.lists.push(HandOutList::new(&list, photos));
             }
         }

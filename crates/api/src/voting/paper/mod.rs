@@ -14,11 +14,11 @@ use words::Instruction;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::serial::Serial;
-use yepiao_flows::voting::paper::{
+use yepiao_flows::voting::balloting::paper::{
     self, EnvelopeVerdict, IssuedPaper, PaperRequest, PaperSummary, ReceivedPaper, Recipients,
     Verdict,
 };
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::polls;
 use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::reply;
 use yepiao_server::render::workbook::Cell;

@@ -2,11 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_flows::voting::paper::disputes::{self, Dispute, Stage};
-use yepiao_flows::voting::paper::doubles::{self, Double};
-use yepiao_flows::voting::paper::rejections::{self, Rejection, Standing};
-use yepiao_flows::voting::paper::{EnvelopeVerdict, pending};
-use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::voting::balloting::paper::disputes::{self, Dispute, Stage};
+use yepiao_flows::voting::balloting::paper::doubles::{self, Double};
+use yepiao_flows::voting::balloting::paper::rejections::{self, Rejection, Standing};
+use yepiao_flows::voting::balloting::paper::{EnvelopeVerdict, pending};
+use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::state::clock::to_rfc3339;

@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_election::language::Text;
-use yepiao_flows::voting::paper::{ReceivedPaper, Verdict};
+use yepiao_flows::voting::balloting::paper::{ReceivedPaper, Verdict};
 use yepiao_store::voting::paper::InvalidReason;
 
 /// Short table labels for the reasons why a returned paper ballot is invalid.

@@ -1,7 +1,7 @@
 //! The contact person whom owners can ask for help during a poll.
 
 use yepiao_flows::accounts::roles::Permission;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::views::polls::{Poll, PollContact, poll_reply};
 use yepiao_server::{
     Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,

@@ -25,7 +25,7 @@ use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaMatter, ChoiceItem};
 use yepiao_flows::accounts::access::CommunityAccess;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::polls;
 use yepiao_flows::{Context, Permission};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_server::http::reply;

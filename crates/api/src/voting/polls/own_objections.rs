@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_flows::Error;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::owners::pass;
-use yepiao_flows::voting::own_objections;
+use yepiao_flows::voting::results::own_objections;
 use yepiao_server::http::reply;
 use yepiao_server::views::own_statements::{NewAddition, OwnObjectionView};
 use yepiao_server::{

@@ -5,11 +5,11 @@ use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
 use yepiao_flows::upkeep::retention;
-use yepiao_flows::voting::casting::requests;
-use yepiao_flows::voting::check_offer;
-use yepiao_flows::voting::late_owners;
-use yepiao_flows::voting::opening::voters;
-use yepiao_flows::voting::{log, polls, repeat};
+use yepiao_flows::voting::balloting::casting::requests;
+use yepiao_flows::voting::balloting::opening::voters;
+use yepiao_flows::voting::balloting::{check_offer, late_owners};
+use yepiao_flows::voting::convening::{log, polls};
+use yepiao_flows::voting::results::repeat;
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::PublicPoll;
 use yepiao_server::views::rolls::{

@@ -4,7 +4,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_assembly::course::LegalPeriod;
 use yepiao_assembly::pasted::clean_text;
-use yepiao_flows::voting::polls::WaiverReasons;
+use yepiao_flows::voting::convening::polls::WaiverReasons;
 
 /// A reason for each legally required period that is shortened. All reasons are published.
 #[derive(Default, Deserialize, ToSchema)]

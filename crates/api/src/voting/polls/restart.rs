@@ -1,7 +1,8 @@
 //! Creates a new poll from one that was cancelled, or has left questions undecided.
 
 use yepiao_flows::Permission;
-use yepiao_flows::voting::{polls, restart};
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::results::restart;
 use yepiao_server::http::reply;
 use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_server::{

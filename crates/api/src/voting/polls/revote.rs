@@ -1,7 +1,8 @@
 //! Re-votes (再次表决) after a tie, and run-offs (第二轮表决) after an undecided choice.
 
 use yepiao_flows::Permission;
-use yepiao_flows::voting::{polls, ties};
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::results::ties;
 use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_server::{
     Access, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,

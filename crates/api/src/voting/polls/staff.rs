@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::reply;
 use yepiao_server::{
     Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339,

@@ -5,10 +5,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_flows::Permission;
-use yepiao_flows::governance::terms;
-use yepiao_flows::voting::opening::schedule;
-use yepiao_flows::voting::polls;
-use yepiao_flows::voting::polls::{Meeting, WaiverReasons};
+use yepiao_flows::voting::balloting::opening::schedule;
+use yepiao_flows::voting::convening::polls::{self, Meeting, WaiverReasons};
+use yepiao_flows::voting::reports::filing;
+use yepiao_flows::voting::results::finality;
 use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_server::{
@@ -398,8 +398,7 @@ fn make_final(
     let version = call.if_match_version();
     call.write(body.raw_bytes(), move |ctx, access| {
         let mut poll = lock_for_update(ctx, access, &path, version)?;
-        polls::make_final(ctx, access, &mut poll, body.read()?.into())?;
-        terms::apply_final_polls(ctx, access.community())?;
+        finality::make_final(ctx, access, &mut poll, body.read()?.into())?;
         poll_reply(200, &poll)
     })
 }
@@ -418,7 +417,7 @@ fn file_poll(call: StaffCall, path: PathParams<PollPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write(NO_BODY, move |ctx, access| {
         let mut poll = lock_for_update(ctx, access, &path, version)?;
-        polls::record_filing(ctx, access, &mut poll)?;
+        filing::record_filing(ctx, access, &mut poll)?;
         poll_reply(200, &poll)
     })
 }

@@ -3,8 +3,8 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_flows::Permission;
-use yepiao_flows::voting::ties::{TieDrawState, TieResult};
-use yepiao_flows::voting::{polls, ties};
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::results::ties::{self, TieDrawState, TieResult};
 use yepiao_server::http::reply;
 use yepiao_server::views::{NewLot, NewSeed};
 use yepiao_server::{

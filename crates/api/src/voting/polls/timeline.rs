@@ -3,11 +3,12 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_assembly::course::{LegalPeriod, Obstacle, Phase};
-use yepiao_flows::voting::obligations::UpcomingStep;
-use yepiao_flows::voting::polls::{AnnouncementDay, CalendarPlan, Milestone, Poll};
-use yepiao_flows::voting::repeat::{self, Repeat};
-use yepiao_flows::voting::timeline::Timeline;
-use yepiao_flows::voting::{polls, timeline};
+use yepiao_flows::voting::convening::polls::{
+    self, AnnouncementDay, CalendarPlan, Milestone, Poll,
+};
+use yepiao_flows::voting::guidance::obligations::UpcomingStep;
+use yepiao_flows::voting::guidance::timeline::{self, Timeline};
+use yepiao_flows::voting::results::repeat::{self, Repeat};
 use yepiao_flows::{Permission, Refusal};
 use yepiao_server::http::problem_hints::find_hint;
 use yepiao_server::http::reply;

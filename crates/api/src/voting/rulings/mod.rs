@@ -6,7 +6,8 @@ use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
 use views::{NewRuling, Rulings};
 use yepiao_flows::base::files;
-use yepiao_flows::voting::{polls, rulings};
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::results::rulings;
 use yepiao_flows::{Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::{

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_flows::voting::rulings::{self, Awaited, RulingKind};
+use yepiao_flows::voting::results::rulings::{self, Awaited, RulingKind};
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rulings::{AnnulmentOrder, ResultRuling, RulingObstacle};
 

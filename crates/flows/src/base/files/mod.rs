@@ -42,12 +42,12 @@ pub enum Kind {
     Posting,
     /// The tally sheet of the paper ballots, signed by hand. It belongs to the poll.
     PaperSheet,
-    /// A scan or photo in one of a poll's folders ([`crate::voting::documents`]).
+    /// A scan or photo in one of a poll's folders ([`crate::voting::convening::documents`]).
     Document,
     /// A signed sheet or proxy authorisation that belongs to a named list.
     ListScan,
     /// A file that can be attached to polls. It belongs to the community
-    /// ([`crate::voting::annexes`]).
+    /// ([`crate::voting::convening::annexes`]).
     Annex,
 }
 

@@ -7,7 +7,7 @@ use yepiao_store::ids::{BoardEntryId, CommunityId, NamedListId};
 
 use crate::governance::board::load_entry;
 use crate::governance::board::log::{derive_signer, load_log};
-use crate::voting::time_stamps;
+use crate::voting::convening::time_stamps;
 use crate::{Context, Error, Result, ResultExt as _};
 
 /// Loads the public evidence for an entry: the board's log, the entry's exact JSON, and the

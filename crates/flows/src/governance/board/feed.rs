@@ -17,7 +17,7 @@ use yepiao_store::voting::poll_agenda;
 
 use crate::base::column;
 use crate::governance::board::{CONTENT_COLUMN, parse_remainder};
-use crate::voting::notices;
+use crate::voting::reports::notices;
 use crate::{Context, Error, Result};
 
 /// One item on the board: an entry or a poll's notice.

@@ -28,9 +28,10 @@ use yepiao_store::voting::{poll, poll_origin};
 
 use crate::accounts::relay;
 use crate::base::column;
-use crate::voting::annexes;
-use crate::voting::polls::{self, Poll};
-use crate::voting::shares::{self, ShareTable};
+use crate::voting::convening::annexes;
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::convening::shares::ShareTable;
+use crate::voting::results::approved_costs;
 use crate::{Context, Error, Result};
 
 const CONTENT_COLUMN: &str = "board_entries.content";
@@ -285,8 +286,12 @@ pub fn load_shares(
     settlement: &Settlement,
 ) -> Result<(Poll, Arc<ShareTable>)> {
     let (poll, _) = polls::load_public(ctx, &PollId::new(&settlement.poll))?;
-    let table =
-        shares::split_any_final_sum(ctx, &poll, settlement.item.into(), settlement.final_sum)?;
+    let table = approved_costs::split_any_final_sum(
+        ctx,
+        &poll,
+        settlement.item.into(),
+        settlement.final_sum,
+    )?;
     Ok((poll, table))
 }
 

@@ -26,8 +26,9 @@ use crate::governance::board::{
     CONTENT_COLUMN, PollNews, PostedEntry, find_correction, list_current_entries,
     list_financial_accounts, log, poll_news,
 };
-use crate::voting::time_stamps::{self, Subject};
-use crate::voting::{annexes, polls, shares};
+use crate::voting::convening::time_stamps::{self, Subject};
+use crate::voting::convening::{annexes, polls};
+use crate::voting::results::approved_costs;
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// Maximum length of a title, in characters.
@@ -334,11 +335,14 @@ fn build_settlement(
         Ok(_) | Err(Error::NotFound) => return Err(Refusal::CostNotCarried.into()),
         Err(error) => return Err(error),
     };
-    let cost =
-        shares::find_approved_cost(ctx, &poll, sum.item.into())?.ok_or(Refusal::CostNotCarried)?;
+    let cost = approved_costs::find_approved_cost(ctx, &poll, sum.item.into())?
+        .ok_or(Refusal::CostNotCarried)?;
 
-    let split =
-        if sum.may_exceed_vote { shares::split_any_final_sum } else { shares::split_final_sum };
+    let split = if sum.may_exceed_vote {
+        approved_costs::split_any_final_sum
+    } else {
+        approved_costs::split_final_sum
+    };
     split(ctx, &poll, sum.item.into(), sum.amount)?;
 
     let is_same_project =

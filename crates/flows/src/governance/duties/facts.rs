@@ -18,10 +18,10 @@ use crate::accounts::committee::StoredTerm;
 use crate::base::column;
 use crate::governance::board::PostedEntry;
 use crate::governance::lists::NamedList;
-use crate::voting::filing::Revisions;
-use crate::voting::polls::signed_result::SignedResult;
-use crate::voting::polls::{self, ItemDecision, list_decisions};
-use crate::voting::{documents, filing};
+use crate::voting::convening::documents;
+use crate::voting::convening::polls::signed_result::SignedResult;
+use crate::voting::convening::polls::{self, ItemDecision, list_decisions};
+use crate::voting::reports::filing::{self, Revisions};
 use crate::{Context, Result};
 
 /// How long after its creation a filed poll can still cause a duty. Decisions about the company

@@ -7,9 +7,9 @@ use yepiao_store::ids::PollId;
 
 use crate::governance::duties::facts::Facts;
 use crate::governance::duties::{CommunityDay, OpenDuty};
-use crate::voting::filing::Revisions;
-use crate::voting::polls::Poll;
-use crate::voting::rulings;
+use crate::voting::convening::polls::Poll;
+use crate::voting::reports::filing::Revisions;
+use crate::voting::results::rulings;
 use crate::{Context, Result};
 
 /// Removes the first meeting from a poll's duties while a ruling may still change who attends it.

@@ -36,8 +36,7 @@ use crate::accounts::communities;
 use crate::accounts::roles::Role;
 use crate::base::law;
 use crate::governance::duties::facts::Facts;
-use crate::voting::polls;
-use crate::voting::polls::Poll;
+use crate::voting::convening::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The duties that one party has marked as done, as pairs of duty and subject.

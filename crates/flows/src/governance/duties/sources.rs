@@ -17,7 +17,7 @@ use crate::accounts::communities;
 use crate::base::column;
 use crate::governance::duties::OpenDuty;
 use crate::governance::duties::facts::Facts;
-use crate::voting::polls::{self, Poll};
+use crate::voting::convening::polls::{self, Poll};
 
 /// Lists the duties that can arise in a poll's current phase.
 ///

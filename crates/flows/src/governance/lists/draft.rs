@@ -17,7 +17,7 @@ use crate::base::limits::MAX_UNFINISHED_LISTS;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, trace};
 use crate::owners::rolls;
-use crate::voting::{annexes, polls};
+use crate::voting::convening::{annexes, polls};
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 const MAX_TITLE_LEN: usize = 100;

@@ -21,7 +21,7 @@ use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{NamedList, scans, trace};
 use crate::owners::rolls;
 use crate::owners::rolls::lookup::VoterCriteria;
-use crate::voting::doors::visits::check_signature;
+use crate::voting::balloting::doors::visits::check_signature;
 use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// A voter as shown to canvassers. It says whether the voter has responded, but not the answers.

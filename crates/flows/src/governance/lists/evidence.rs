@@ -11,7 +11,7 @@ use crate::base::cache::Cached;
 use crate::governance::board;
 use crate::governance::lists::signed_end::{self, StoredEnd};
 use crate::governance::lists::{self, NamedList, leaves, lines, table, trace};
-use crate::voting::time_stamps;
+use crate::voting::convening::time_stamps;
 use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Smaller files (up to about 3,000 responses) take milliseconds to pack, so they are not cached.

@@ -46,7 +46,7 @@ use yepiao_store::ids::{AccountId, CommunityId, NamedListId, RollId};
 use crate::accounts::communities;
 use crate::base::{column, expiry};
 use crate::governance::lists::signed_end::EndSummary;
-use crate::voting::annexes;
+use crate::voting::convening::annexes;
 use crate::{CommunityAccess, Context, Error, Result};
 
 const CONTENT_COLUMN: &str = "named_lists.content";

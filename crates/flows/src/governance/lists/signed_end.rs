@@ -24,7 +24,7 @@ use crate::governance::board::log::derive_signer;
 use crate::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, leaves};
-use crate::voting::time_stamps::{self, Subject};
+use crate::voting::convening::time_stamps::{self, Subject};
 use crate::{Context, Error, OptionExt, Result, ResultExt as _};
 
 const OPENING_COLUMN: &str = "list_ends.opening";

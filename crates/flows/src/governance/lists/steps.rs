@@ -16,7 +16,7 @@ use crate::governance::lists::signed_end::{self, SignedCount};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, draft, ending, lines, table, trace};
 use crate::owners::rolls::{self, official_totals};
-use crate::voting::polls::GAP_START;
+use crate::voting::convening::polls::GAP_START;
 use crate::{CommunityAccess, Context, Error, Faults, Refusal, Result, ResultExt as _};
 
 /// Returns the times at which a list opens and closes. For a draft, it assumes that the list is

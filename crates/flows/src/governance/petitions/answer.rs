@@ -10,7 +10,7 @@ use yepiao_store::ids::PollId;
 
 use crate::accounts::communities;
 use crate::governance::petitions::Petition;
-use crate::voting::polls;
+use crate::voting::convening::polls;
 use crate::{Context, Error, Result};
 
 /// The state of the answer to a petition.

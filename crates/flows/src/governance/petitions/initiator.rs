@@ -30,7 +30,7 @@ use crate::governance::petitions::{self, Petition, disclosure, remembered, signa
 use crate::owners::messages::{self, NewMessage, Topic};
 use crate::owners::pass;
 use crate::owners::rolls::lookup::VoterCriteria;
-use crate::voting::doors::visits::check_signature;
+use crate::voting::balloting::doors::visits::check_signature;
 use crate::{Context, Error, Refusal, Result};
 
 /// The lifetime of a returning initiator's pass: enough for a day of collecting signatures, but

@@ -13,7 +13,7 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::expiry::{ERASURE_NOTICE_DAYS, add_days};
 use crate::governance::petitions::supervision;
-use crate::voting::annexes;
+use crate::voting::convening::annexes;
 use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 pub(super) const COPY_COLUMN: &str = "take_downs.sealed";

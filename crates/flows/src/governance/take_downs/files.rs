@@ -13,8 +13,8 @@ use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::poll;
 
 use crate::governance::{board, lists};
-use crate::voting::annexes;
-use crate::voting::polls::Poll;
+use crate::voting::convening::annexes;
+use crate::voting::convening::polls::Poll;
 use crate::{Context, Error, Result};
 
 /// Returns the digests of all attachments referenced by board entries, polls and lists, except the

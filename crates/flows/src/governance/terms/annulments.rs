@@ -22,7 +22,7 @@ use crate::governance::terms::elections::{
 };
 use crate::governance::terms::events::{follow_seats, record_facts};
 use crate::governance::terms::{Announcement, post_announcement};
-use crate::voting::polls::{self, Poll};
+use crate::voting::convening::polls::{self, Poll};
 use crate::{Context, Result};
 
 const TERM_ANNULLED: &str =

@@ -6,8 +6,8 @@ use yepiao_election::roll::UnitAddress;
 use zeroize::Zeroizing;
 
 use crate::accounts::committee;
-use crate::voting::nominations;
-use crate::voting::polls::Poll;
+use crate::voting::convening::nominations;
+use crate::voting::convening::polls::Poll;
 use crate::{Context, Result};
 
 /// An elected person's details. Unknown values are `None`.

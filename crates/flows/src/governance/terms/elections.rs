@@ -22,10 +22,11 @@ use crate::accounts::committee::{
 use crate::governance::duties;
 use crate::governance::terms::events::record_facts;
 use crate::governance::terms::release_abandoned_seats;
-use crate::voting::polls::signed_result::{ItemOutcome, Tie, Verdict};
-use crate::voting::polls::{self, Poll};
-use crate::voting::ties::TieResult;
-use crate::voting::{counting, nominations, ties};
+use crate::voting::convening::nominations;
+use crate::voting::convening::polls::signed_result::{ItemOutcome, Tie, Verdict};
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::results::counting;
+use crate::voting::results::ties::{self, TieResult};
 use crate::{Context, Error, OptionExt, Result};
 
 /// An election's result, as counted under the poll's rule set. Candidates are indexes into the
@@ -42,7 +43,7 @@ struct Ranking {
 }
 
 /// Applies the community's final polls that have not been applied, oldest first.
-pub fn apply_final_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
+pub(crate) fn apply_final_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     if term::list_unapplied_polls(ctx.conn, Some(community))?.is_empty() {
         return Ok(());
     }

@@ -7,7 +7,7 @@ use yepiao_store::ids::{AccountId, CommunityId, PollId};
 
 use crate::accounts::access::Caller;
 use crate::accounts::committee::{self, StoredTerm};
-use crate::voting::polls;
+use crate::voting::convening::polls;
 use crate::{Context, Result};
 
 /// Maximum number of communities to search. Only operators and office staff work in more, and they

@@ -16,7 +16,7 @@ mod tied_seats;
 pub(crate) use annulments::follow_annulment;
 pub use catch_up::{catch_up, list_communities_behind};
 pub use elected::{ElectedPerson, load_elected_people};
-pub use elections::apply_final_polls;
+pub(crate) use elections::apply_final_polls;
 pub(crate) use elections::apply_tie_draw;
 pub use entry::{NewMember, NewTerm, add_member, create_term, update_member, update_term};
 pub use events::{record_event, withdraw_event};

@@ -20,8 +20,8 @@ use crate::accounts::committee::{PollPurpose, StoredTerm, list_running_polls, lo
 use crate::accounts::{communities, community_rules};
 use crate::base::fields;
 use crate::governance::duties;
-use crate::voting::next_vote;
-use crate::voting::polls::{self, LockedPoll, NewItem, Poll, PollContent, VotingMethod};
+use crate::voting::convening::polls::{self, LockedPoll, NewItem, Poll, PollContent, VotingMethod};
+use crate::voting::results::next_vote;
 use crate::{CommunityAccess, Context, Faults, FieldError, Refusal, Result, ResultExt as _};
 
 /// The recall of one member.

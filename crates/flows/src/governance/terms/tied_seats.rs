@@ -10,8 +10,8 @@ use crate::accounts::committee::{
 use crate::governance::terms::elections::{count_tied_seats, find_final_time};
 use crate::governance::terms::events::record_facts;
 use crate::governance::terms::{Announcement, post_announcement};
-use crate::voting::polls::{self, Poll};
-use crate::voting::ties;
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::results::ties;
 use crate::{Context, Refusal, Result};
 
 /// Turns the tied seats into ordinary vacancies. The owners are told, because the chair alone can

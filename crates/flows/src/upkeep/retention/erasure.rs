@@ -34,7 +34,8 @@ use crate::governance::petitions::supervision::may_read_names;
 use crate::governance::{issues, lists, petitions, take_downs};
 use crate::owners::{claims, codes, identity_checks, rolls};
 use crate::upkeep::retention::{id_photos, unused_annexes};
-use crate::voting::{annexes, disclosure, objections, polls};
+use crate::voting::convening::{annexes, polls};
+use crate::voting::results::{disclosure, objections};
 use crate::{CommunityAccess, Context, Result};
 
 /// The erasure work that is due now in a community.

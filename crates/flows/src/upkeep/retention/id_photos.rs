@@ -7,7 +7,7 @@ use yepiao_store::owners::enrolment;
 use yepiao_store::voting::poll_step;
 
 use crate::base::expiry::{CLAIM_RETENTION_DAYS, add_days};
-use crate::voting::polls;
+use crate::voting::convening::polls;
 use crate::{Context, Result};
 
 /// Lists the registrations whose photos are due. One that has opened a ballot is evidence for as

@@ -8,7 +8,7 @@ use yepiao_store::upkeep::erasure;
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
 use crate::owners::pass;
-use crate::voting::polls::{self, Poll};
+use crate::voting::convening::polls::{self, Poll};
 use crate::{Context, Error, Permission, Refusal, Result};
 
 /// Who may download a record.

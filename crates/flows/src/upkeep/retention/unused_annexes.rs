@@ -8,7 +8,7 @@ use yepiao_store::ids::{CommunityId, FileId};
 
 use crate::base::limits::UNUSED_ANNEX_DAYS;
 use crate::governance::take_downs::files;
-use crate::voting::annexes;
+use crate::voting::convening::annexes;
 use crate::{Context, Result};
 
 const UNUSED_ANNEX_LIFETIME: TimeDelta = TimeDelta::days(UNUSED_ANNEX_DAYS);

@@ -23,14 +23,14 @@ use crate::base::law;
 use crate::governance::duties::{self, OpenDuty};
 use crate::owners::{rolls, sms_health};
 use crate::upkeep::retention;
-use crate::voting::casting::requests;
-use crate::voting::doors::{register, visits};
-use crate::voting::enrolments::queue;
-use crate::voting::notices::PostingStatus;
-use crate::voting::obligations::{Obligations, try_opening};
-use crate::voting::paper::closing;
-use crate::voting::polls::{self, Poll};
-use crate::voting::ties;
+use crate::voting::balloting::casting::requests;
+use crate::voting::balloting::doors::{register, visits};
+use crate::voting::balloting::enrolments::queue;
+use crate::voting::balloting::paper::closing;
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::guidance::obligations::{Obligations, try_opening};
+use crate::voting::reports::notices::PostingStatus;
+use crate::voting::results::ties;
 use crate::{Context, Refusal, Result};
 
 /// Maximum number of polls per community.

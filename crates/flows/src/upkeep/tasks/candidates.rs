@@ -5,8 +5,8 @@ use yepiao_assembly::course::Phase;
 
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
-use crate::voting::nominations::{self, DoubtedCandidate};
-use crate::voting::polls::Poll;
+use crate::voting::convening::nominations::{self, DoubtedCandidate};
+use crate::voting::convening::polls::Poll;
 use crate::{Context, Result};
 
 const CHECK_FORMS: Template = Template {

@@ -21,7 +21,7 @@ use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{cancellations, days, place};
-use crate::voting::enrolments::{queue, review};
+use crate::voting::balloting::enrolments::{queue, review};
 use crate::{CommunityAccess, Context, Permission, Result};
 
 const REHEARSE: Template = Template {

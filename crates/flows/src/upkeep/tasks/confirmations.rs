@@ -8,8 +8,8 @@ use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Template, Wording};
-use crate::voting::polls::Poll;
-use crate::voting::team::{self, StaffQuestion, StaffQuestionKind};
+use crate::voting::convening::polls::Poll;
+use crate::voting::results::staffing::{self, StaffQuestion, StaffQuestionKind};
 use crate::{CommunityAccess, Context, Permission, Result};
 
 const MAX_NAMES: usize = 3;
@@ -62,7 +62,7 @@ pub(super) fn list_tasks(
 
     let caller = &access.caller().account;
     let is_about_caller = |question: &StaffQuestion| question.about.account() == caller;
-    let (own, mut others): (Vec<_>, Vec<_>) = team::list_due_questions(ctx, poll)?
+    let (own, mut others): (Vec<_>, Vec<_>) = staffing::list_due_questions(ctx, poll)?
         .into_iter()
         .partition(|question| question.find_confirmer(caller).is_some());
     others.retain(|question| is_about_caller(question) || access.roles().contains(&Role::Chair));

@@ -5,7 +5,7 @@ use crate::governance::board::PollChange;
 use crate::upkeep::tasks::board_notices::list_notices;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
-use crate::voting::polls::Poll;
+use crate::voting::convening::polls::Poll;
 use crate::{Context, Result};
 
 const POST_DELAY: Template = Template {

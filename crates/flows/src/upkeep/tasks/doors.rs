@@ -12,13 +12,13 @@ use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
 use crate::upkeep::tasks::task::{Stakes, Task};
-use crate::voting::casting::estimate::Estimate;
-use crate::voting::casting::insight::Insight;
-use crate::voting::casting::request_states;
-use crate::voting::casting::turnout::{self, Turnout};
-use crate::voting::polls;
-use crate::voting::team;
-use crate::voting::timeline::VotingProgress;
+use crate::voting::balloting::casting::estimate::Estimate;
+use crate::voting::balloting::casting::insight::Insight;
+use crate::voting::balloting::casting::request_states;
+use crate::voting::balloting::casting::turnout::{self, Turnout};
+use crate::voting::balloting::team;
+use crate::voting::convening::polls;
+use crate::voting::guidance::timeline::VotingProgress;
 use crate::{Context, Result};
 
 /// How many days before the last day of voting to suggest an extension, if turnout is below two

@@ -9,7 +9,7 @@ use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::task::Task;
 use crate::upkeep::tasks::term::describe_invitation;
 use crate::upkeep::tasks::{describe_duty, polls, repeats, term_words};
-use crate::voting::polls::Poll;
+use crate::voting::convening::polls::Poll;
 
 /// The data that duty tasks depend on. Callers load it, so that the overview can do so in bulk.
 pub(super) struct DutyFacts<'f> {

@@ -9,7 +9,7 @@ use crate::accounts::roles::Role;
 use crate::upkeep::failed_jobs::Job;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Wording};
-use crate::voting::polls::{self, Poll};
+use crate::voting::convening::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Result};
 
 /// Tellers are often alone at the computer when a count fails.

@@ -11,8 +11,9 @@ use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::polls::{describe_correction, describe_notices};
 use crate::upkeep::tasks::repeats::{self, FOLLOW_UP_DAYS};
 use crate::upkeep::tasks::task::Task;
-use crate::voting::polls::{self, Poll};
-use crate::voting::{notices, ties};
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::reports::notices;
+use crate::voting::results::ties;
 use crate::{CommunityAccess, Context, Result};
 
 pub(super) fn list_tasks(

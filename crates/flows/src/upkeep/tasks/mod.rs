@@ -7,7 +7,7 @@
 //!
 //! [`backlogs`] counts the pending items, which is all that `GET /api/v1/work` returns. The other
 //! modules add dates, wording and order, to those counts and to each poll's
-//! [obligations](crate::voting::obligations).
+//! [obligations](crate::voting::guidance::obligations).
 
 mod backlog_words;
 pub mod backlogs;
@@ -70,8 +70,8 @@ use crate::upkeep::failed_jobs::FailedJobs;
 use crate::upkeep::tasks::backlogs::{CommunityBacklogs, WorkScope};
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
-use crate::voting::polls::propose_voting_year;
-use crate::voting::timeline::load_voting_progress;
+use crate::voting::convening::polls::propose_voting_year;
+use crate::voting::guidance::timeline::load_voting_progress;
 use crate::{CommunityAccess, Context, Permission, Result};
 
 /// Maximum number of completed duties to list.

@@ -25,12 +25,14 @@ use crate::upkeep::tasks::polls::{
 };
 use crate::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words, roll};
-use crate::voting::disclosure::caveats;
-use crate::voting::filing::{self, FilingWait};
-use crate::voting::obligations::CountProgress;
-use crate::voting::polls::{self, Poll};
-use crate::voting::team::{self, Member, MemberState};
-use crate::voting::{nominations, review, ties};
+use crate::voting::balloting::team::{self, Member, MemberState};
+use crate::voting::convening::nominations;
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::guidance::obligations::CountProgress;
+use crate::voting::guidance::review;
+use crate::voting::reports::filing::{self, FilingWait};
+use crate::voting::results::disclosure::caveats;
+use crate::voting::results::ties;
 use crate::{Context, Permission, Refusal, Result};
 
 /// Results become final automatically. A task appears only if that has not happened within this

@@ -10,7 +10,7 @@ use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::backlogs::current_period_end;
 use crate::upkeep::tasks::polls::{find_duty, find_last_day};
 use crate::upkeep::tasks::task::Task;
-use crate::voting::polls::Poll;
+use crate::voting::convening::polls::Poll;
 
 /// Describes the step that unanswered objections block in this phase.
 const fn describe_blocked_step(phase: Phase) -> Option<Text> {

@@ -5,7 +5,7 @@ use yepiao_assembly::course::Phase;
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Stakes, Task};
-use crate::voting::polls::Poll;
+use crate::voting::convening::polls::Poll;
 
 pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
     if !poll.is_paper_only() {

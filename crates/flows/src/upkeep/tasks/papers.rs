@@ -11,9 +11,9 @@ use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
 use crate::upkeep::tasks::task::Task;
-use crate::voting::casting::holders;
-use crate::voting::filing;
-use crate::voting::polls::{Poll, local_day};
+use crate::voting::balloting::casting::holders;
+use crate::voting::convening::polls::{Poll, local_day};
+use crate::voting::reports::filing;
 use crate::{Context, Permission, Result};
 
 /// Whether tellers still have printing to do. If owners can vote by phone, any stock is enough.

@@ -13,7 +13,7 @@ use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{GROUP, Stakes, Task};
 use crate::upkeep::tasks::{days, describe_duty};
-use crate::voting::polls::{self, Poll};
+use crate::voting::convening::polls::{self, Poll};
 use crate::{Context, Result};
 
 /// A poll's schedule compared with its petition's deadline.

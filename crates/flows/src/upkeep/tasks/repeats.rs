@@ -8,8 +8,8 @@ use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
-use crate::voting::polls::{self, Poll};
-use crate::voting::repeat::{self, Repeat};
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::results::repeat::{self, Repeat};
 use crate::{Context, Result};
 
 /// For how many days staff are prompted to vote again on an undecided item. After that, the seats,

@@ -11,9 +11,9 @@ use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::PollFacts;
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
-use crate::voting::casting::ballot_access;
-use crate::voting::late_owners;
-use crate::voting::polls::{Poll, RollFaults};
+use crate::voting::balloting::casting::ballot_access;
+use crate::voting::balloting::late_owners;
+use crate::voting::convening::polls::{Poll, RollFaults};
 use crate::{Context, Refusal, Result};
 
 /// An import can affect thousands of flats, so only the first few are named.

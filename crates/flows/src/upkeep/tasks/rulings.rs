@@ -10,10 +10,10 @@ use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{
     Area, CHAIR, GROUP, Screen, Stakes, TELLER, Task, Template, Wording,
 };
-use crate::voting::filing;
-use crate::voting::paper::counters::Counters;
-use crate::voting::polls::{self, Poll};
-use crate::voting::rulings::{
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::reports::filing;
+use crate::voting::results::paper_count::counters::Counters;
+use crate::voting::results::rulings::{
     self, Awaited, INVITE_SUPERVISOR, OpenProposal, RulingKind, oversight,
 };
 use crate::{CommunityAccess, Context, Permission, Result};

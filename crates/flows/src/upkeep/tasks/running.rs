@@ -22,8 +22,8 @@ use crate::upkeep::tasks::days::{describe_holiday, fill_day};
 use crate::upkeep::tasks::petitions::PetitionPlan;
 use crate::upkeep::tasks::polls::find_last_day;
 use crate::upkeep::tasks::repeats;
-use crate::voting::polls::{self, Poll};
-use crate::voting::timeline::VotingProgress;
+use crate::voting::convening::polls::{self, Poll};
+use crate::voting::guidance::timeline::VotingProgress;
 use crate::{CommunityAccess, Context, Permission, Result};
 
 /// The stages of a poll's progress bar. The two candidate stages apply only to elections.

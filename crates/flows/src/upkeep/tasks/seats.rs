@@ -7,8 +7,8 @@ use yepiao_election::package::Scope;
 use crate::accounts::committee;
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
-use crate::voting::notices;
-use crate::voting::polls::Poll;
+use crate::voting::convening::polls::Poll;
+use crate::voting::reports::notices;
 use crate::{Context, Result};
 
 const ADD_SEATS: Template = Template {

@@ -23,8 +23,8 @@ use crate::upkeep::tasks::task::{self, Task};
 use crate::upkeep::tasks::{
     BacklogKind, community, next_step, petitions, poll_words, polls, repeats,
 };
-use crate::voting::obligations::try_unprepared_opening;
-use crate::voting::polls::{Poll, load_as_system};
+use crate::voting::convening::polls::{Poll, load_as_system};
+use crate::voting::guidance::obligations::try_unprepared_opening;
 use crate::{Context, Result};
 
 /// The data that the overview has loaded for one community.

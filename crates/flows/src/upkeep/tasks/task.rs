@@ -11,7 +11,7 @@ use yepiao_store::voting::poll_step::StepAction;
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::upkeep::tasks::{days, duty_words};
-use crate::voting::polls::Poll;
+use crate::voting::convening::polls::Poll;
 
 /// A task counts as due soon when its deadline is at most this many days away.
 pub(super) const SOON_DAYS: i64 = 7;

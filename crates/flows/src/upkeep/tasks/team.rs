@@ -11,8 +11,8 @@ use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::polls::{PollFacts, find_preparation_deadline};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{backlogs, poll_words};
-use crate::voting::polls::Poll;
-use crate::voting::team::{self, MemberState};
+use crate::voting::balloting::team::{self, MemberState};
+use crate::voting::convening::polls::Poll;
 use crate::{Context, Permission, Result};
 
 /// The team can visit this many owners without help.

@@ -16,7 +16,7 @@ use crate::upkeep::tasks::backlogs::{BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{days, term_words as words};
-use crate::voting::ties;
+use crate::voting::results::ties;
 use crate::{CommunityAccess, Context, Result};
 
 /// How many days after an election the committee director is reminded about members without an

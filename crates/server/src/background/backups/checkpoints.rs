@@ -13,7 +13,7 @@ use actix_web::web;
 use ring::digest::{SHA256, digest};
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::note::Note;
-use yepiao_flows::voting::log;
+use yepiao_flows::voting::convening::log;
 use yepiao_flows::{Error, Refusal};
 use yepiao_store::ids::PollId;
 

@@ -29,8 +29,8 @@ use tokio::sync::oneshot;
 pub(super) use workers::notify_pending_voters;
 use yepiao_election::ballot::Ballot;
 use yepiao_election::ballot::hints::{HintedBallot, Submission};
-use yepiao_flows::voting::casting::cast::IncomingBallot;
-use yepiao_flows::voting::casting::{self, CastingPoll};
+use yepiao_flows::voting::balloting::casting::cast::IncomingBallot;
+use yepiao_flows::voting::balloting::casting::{self, CastingPoll};
 use yepiao_flows::{Error, Refusal};
 use yepiao_store::ids::PollId;
 

@@ -8,9 +8,9 @@ use yepiao_election::ballot::BallotFault;
 use yepiao_election::ballot::check::check_listed;
 use yepiao_election::ballot::hints::admit_batch;
 use yepiao_election::log::leaf::Leaf;
-use yepiao_flows::voting::casting::CastingPoll;
-use yepiao_flows::voting::casting::cast::{self, Locking, PollBallots};
-use yepiao_flows::voting::log;
+use yepiao_flows::voting::balloting::casting::CastingPoll;
+use yepiao_flows::voting::balloting::casting::cast::{self, Locking, PollBallots};
+use yepiao_flows::voting::convening::log;
 use yepiao_flows::{Context, Error, InternalError, Refusal};
 use yepiao_store::StoreError;
 

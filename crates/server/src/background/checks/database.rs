@@ -3,8 +3,8 @@
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::community_rules::holidays;
 use yepiao_flows::upkeep::{moving, restoring};
-use yepiao_flows::voting::log::continuity::Replication;
-use yepiao_flows::voting::polls::{self, MissingHolidays};
+use yepiao_flows::voting::convening::log::continuity::Replication;
+use yepiao_flows::voting::convening::polls::{self, MissingHolidays};
 use yepiao_store::base::catalog;
 use yepiao_store::base::identity::{self, Identity};
 use yepiao_store::voting::restoration;

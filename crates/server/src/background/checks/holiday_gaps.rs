@@ -3,7 +3,7 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use yepiao_flows::voting::polls::MissingHolidays;
+use yepiao_flows::voting::convening::polls::MissingHolidays;
 use yepiao_store::ids::PollId;
 use yepiao_store::{TimeDelta, Timestamp};
 

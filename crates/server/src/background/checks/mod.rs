@@ -35,7 +35,7 @@ use yepiao_election::rules::HolidayTable;
 use yepiao_flows::base::budgets::Limits;
 use yepiao_flows::base::clock::Tolerance;
 use yepiao_flows::base::vault::Vault;
-use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_flows::voting::convening::log::continuity::Replication;
 use yepiao_store::{Connection, Link, Timestamp};
 
 use crate::background::checks::finding::Subject;

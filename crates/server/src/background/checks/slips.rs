@@ -1,6 +1,6 @@
 //! Reports slips whose links point to a previous public URL.
 
-use yepiao_flows::voting::opening::slip_origins;
+use yepiao_flows::voting::balloting::opening::slip_origins;
 use yepiao_store::Connection;
 
 use crate::background::checks::database::CHECK_DATABASE_ADVICE;

@@ -3,7 +3,8 @@
 use actix_web::http::header;
 use yepiao_flows::Refusal;
 use yepiao_flows::upkeep::retention::record::{self, Audience};
-use yepiao_flows::voting::{counting, polls};
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::results::counting;
 use yepiao_store::ids::PollId;
 
 use crate::http::call::Call;

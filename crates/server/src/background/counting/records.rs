@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_flows::base::cache::Cached;
-use yepiao_flows::voting::counting::{self, OutputFiles, RecordStage, Version};
+use yepiao_flows::voting::results::counting::{self, OutputFiles, RecordStage, Version};
 use yepiao_flows::{Error, Result, write_error};
 use yepiao_platform::files::read_at;
 use yepiao_store::ids::PollId;

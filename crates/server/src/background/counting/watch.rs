@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use actix_web::web;
 use yepiao_flows::base::clock;
 use yepiao_flows::upkeep::failed_jobs::Job;
-use yepiao_flows::voting::counting::{self, DueStep, RecordStage, Step};
+use yepiao_flows::voting::results::counting::{self, DueStep, RecordStage, Step};
 use yepiao_flows::{Context, Error, InternalError, Refusal, Result, write_error};
 use yepiao_store::ids::PollId;
 

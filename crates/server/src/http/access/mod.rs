@@ -12,7 +12,7 @@ use roles::{Exception, OFFICE_STAFF, OPERATOR, PROPERTY_COMPANY};
 use serde::Deserialize;
 use yepiao_flows::accounts::access::{self, Caller, IssueAccess, OfficeAccess};
 use yepiao_flows::accounts::program_tokens::Scope;
-use yepiao_flows::voting::paper::recount;
+use yepiao_flows::voting::results::paper_count::recount;
 use yepiao_flows::{CommunityAccess, Context, InternalError, Permission, Result};
 use yepiao_store::ids::{CommunityId, OfficeId, PollId};
 

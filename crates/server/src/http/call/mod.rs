@@ -29,7 +29,7 @@ use actix_web::{FromRequest, HttpRequest, HttpResponse};
 use yepiao_flows::Refusal;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::submission_limits::Submitter;
-use yepiao_flows::voting::casting;
+use yepiao_flows::voting::balloting::casting;
 use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
 

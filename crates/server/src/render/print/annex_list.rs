@@ -2,8 +2,8 @@
 //! it.
 
 use maud::{Html, html};
-use yepiao_flows::voting::annexes::{self as files, PlacedAnnex};
-use yepiao_flows::voting::polls::Poll;
+use yepiao_flows::voting::convening::annexes::{self as files, PlacedAnnex};
+use yepiao_flows::voting::convening::polls::Poll;
 
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, QrLink, annexes, shorten_digest};

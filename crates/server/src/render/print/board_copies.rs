@@ -6,8 +6,8 @@
 use maud::{Html, html};
 use yepiao_assembly::notice::Part;
 use yepiao_election::roll::MaskedVoter;
-use yepiao_flows::voting::notices::{Annex, Board, Boards, ResultFigures};
-use yepiao_flows::voting::polls::Poll;
+use yepiao_flows::voting::convening::polls::Poll;
+use yepiao_flows::voting::reports::notices::{Annex, Board, Boards, ResultFigures};
 
 use crate::render::print::annexes::{self, PhotoUrls, describe_digest};
 use crate::render::print::frame::Frame;

@@ -6,7 +6,7 @@ use maud::{Html, html};
 use yepiao_assembly::place::Tellers;
 use yepiao_election::paper::Serials;
 use yepiao_election::weight::{SquareMetres, Weight};
-use yepiao_flows::voting::paper::{CountMethod, SheetData};
+use yepiao_flows::voting::results::paper_count::{CountMethod, SheetData};
 
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, PAGE_NUMBER_STYLE, report};

@@ -12,7 +12,7 @@ use yepiao_assembly::relay::Enterer;
 use yepiao_election::rules::Calendar;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::accounts::rehearsal::TITLE_PREFIX as REHEARSAL_MARK;
-use yepiao_flows::voting::polls::Poll;
+use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_flows::{Context, Error};
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};

@@ -5,10 +5,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use maud::{Html, html};
 use yepiao_assembly::notice::{Kind, Part};
-use yepiao_flows::voting::nominations;
-use yepiao_flows::voting::notices::{self, Annex, Audience, Boards, Notice};
-use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::voting::shares::ShareTable;
+use yepiao_flows::voting::convening::nominations;
+use yepiao_flows::voting::convening::notice_records::Notice;
+use yepiao_flows::voting::convening::polls::{self, Poll};
+use yepiao_flows::voting::convening::shares::ShareTable;
+use yepiao_flows::voting::reports::notices::{self, Annex, Audience, Boards};
 use yepiao_flows::{Context, Error, InternalError};
 
 use crate::render::print::annexes::{self, PhotoUrls};

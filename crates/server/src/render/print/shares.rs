@@ -7,7 +7,7 @@ use yepiao_assembly::fund::{Cost, Yuan};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_election::language::Language;
 use yepiao_election::weight::SquareMetres;
-use yepiao_flows::voting::shares::{ShareTable, UnitShares, VoterShare};
+use yepiao_flows::voting::convening::shares::{ShareTable, UnitShares, VoterShare};
 
 use crate::render::print::annexes::{self, ROWS_PER_TABLE, unit_use_label};
 use crate::render::print::frame::{Frame, Sheet};

@@ -12,7 +12,7 @@ use std::sync::{Arc, Weak};
 
 use maud::Html;
 use yepiao_flows::base::cache::Cached;
-use yepiao_flows::voting::notices::Audience;
+use yepiao_flows::voting::reports::notices::Audience;
 
 use crate::render::print::frame::Frame;
 use crate::state::service::Service;

@@ -59,7 +59,7 @@ impl Service {
 
     /// Lists the addresses at which browsers hold the ballots of any unfinished count.
     pub fn list_count_addresses(&self) -> Result<Vec<String>, StartFault> {
-        self.run_flow(flows::voting::paper::drafts::list_addresses)
+        self.run_flow(flows::voting::results::paper_count::drafts::list_addresses)
     }
 
     /// Asks the database whether an operator has an account.

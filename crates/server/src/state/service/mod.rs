@@ -17,7 +17,7 @@ use yepiao_flows::accounts::password::HashCost;
 use yepiao_flows::base::budgets;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::failed_jobs::FailedJobs;
-use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
+use yepiao_flows::voting::convening::log::continuity::{Replication, WrittenHeads};
 use yepiao_store::{Connection, Pool, Timestamp};
 use zeroize::Zeroizing;
 

@@ -11,7 +11,7 @@ use yepiao_flows::base::budgets;
 use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::clock_check;
-use yepiao_flows::voting::log::continuity::{Replication, WrittenHeads};
+use yepiao_flows::voting::convening::log::continuity::{Replication, WrittenHeads};
 use yepiao_store::{self as store, Connection, Pool};
 
 use crate::background::checks::report_cache::ReportCache;

@@ -1,7 +1,7 @@
 //! Resumes the public logs after the database was restored from a backup.
 
 use yepiao_election::log::note::Note;
-use yepiao_flows::voting::log::RestoreVerdict;
+use yepiao_flows::voting::convening::log::RestoreVerdict;
 use yepiao_flows::{self as flows, Context, Error, Refusal};
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
@@ -57,10 +57,10 @@ impl Service {
     pub fn record_proven_losses(&self, notes: &[Note]) -> Result<(), StartFault> {
         for note in notes {
             self.run_flow(|ctx| {
-                match flows::voting::log::record_proven_loss(
+                match flows::voting::convening::log::record_proven_loss(
                     ctx,
                     note,
-                    flows::voting::opening::load_log_key,
+                    flows::voting::balloting::opening::load_log_key,
                 ) {
                     Err(Error::Refused(_)) => Ok(()),
                     result => result,
@@ -84,11 +84,11 @@ impl Service {
         accept_loss: bool,
     ) -> Result<(PollId, RestoreVerdict), StartFault> {
         self.run_flow_with_message(|ctx| {
-            flows::voting::log::confirm_restore(
+            flows::voting::convening::log::confirm_restore(
                 ctx,
                 checkpoint,
                 accept_loss,
-                flows::voting::opening::load_log_key,
+                flows::voting::balloting::opening::load_log_key,
             )
         })
     }
@@ -100,7 +100,7 @@ impl Service {
         accept_loss: bool,
     ) -> Result<Option<RestoreVerdict>, StartFault> {
         self.run_flow_with_message(|ctx| {
-            flows::voting::log::resume_without_checkpoint(ctx, poll, accept_loss)
+            flows::voting::convening::log::resume_without_checkpoint(ctx, poll, accept_loss)
         })
     }
 
@@ -111,7 +111,7 @@ impl Service {
 
     /// Lists the polls whose restored log has not yet been confirmed with a checkpoint.
     pub fn list_unconfirmed_logs(&self) -> Result<Vec<PollId>, StartFault> {
-        self.run_flow(flows::voting::log::waiting_polls)
+        self.run_flow(flows::voting::convening::log::waiting_polls)
     }
 
     /// Runs a flow for the command line, and turns a refusal into a readable message.

@@ -16,8 +16,7 @@ use yepiao_election::package::{AgendaItem, CommitteeVote, Scope, Warning};
 use yepiao_election::rules::CalendarFault;
 use yepiao_election::strike::{Strike, StrikeCause};
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::voting::polls;
-use yepiao_flows::voting::polls::Contact;
+use yepiao_flows::voting::convening::polls::{self, Contact};
 use yepiao_store::Timestamp;
 
 use crate::http::reply;

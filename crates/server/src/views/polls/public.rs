@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_election::log::loss::Loss;
 use yepiao_flows::upkeep::retention::record::Audience;
-use yepiao_flows::voting::polls;
+use yepiao_flows::voting::convening::polls;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 
@@ -187,7 +187,10 @@ impl PublicPoll {
         Self { nomination_ends: end.map(to_rfc3339), ..self }
     }
 
-    pub fn with_offer(self, offer: yepiao_flows::voting::casting::requests::Offer) -> Self {
+    pub fn with_offer(
+        self,
+        offer: yepiao_flows::voting::balloting::casting::requests::Offer,
+    ) -> Self {
         Self { takes_requests: offer.takes_requests, slip_by_sms: offer.has_slip_by_sms, ..self }
     }
 

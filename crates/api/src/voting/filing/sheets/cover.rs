@@ -6,8 +6,13 @@ use yepiao_assembly::fund::list_costs;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::record::Edition;
 use yepiao_flows::upkeep::tasks;
-use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, figures};
-use yepiao_flows::voting::{counting, documents};
+use yepiao_flows::voting::convening::documents;
+use yepiao_flows::voting::guidance::filing_steps;
+use yepiao_flows::voting::reports::filing::{
+    self, ChecklistItem, OfficeEvent, OfficeExchange, figures,
+};
+use yepiao_flows::voting::reports::folders;
+use yepiao_flows::voting::results::counting;
 use yepiao_flows::{Context, Error, OptionExt};
 use yepiao_server::render::workbook::Cell;
 
@@ -30,7 +35,7 @@ pub(super) fn build_checklist(
     if let Some(due) = tasks::find_filing_deadline(ctx, poll)? {
         sheet.add_text(format!("备案期限：{}（{}）。", spoken(due.value), due.source));
     }
-    for (_, [gap, _]) in filing::list_missing_steps(ctx, poll)? {
+    for (_, [gap, _]) in filing_steps::list_missing_steps(ctx, poll)? {
         sheet.add_text(format!("【注意】{gap}。"));
     }
 
@@ -40,7 +45,7 @@ pub(super) fn build_checklist(
     for (number, ChecklistItem { folder, name: [name, _] }) in (1..).zip(&checklist) {
         let mut locations = Vec::new();
         for folder in documents::list_folders_of(ctx, poll, folder)? {
-            let files = documents::list(ctx, poll, &folder)?.len();
+            let files = folders::list(ctx, poll, &folder)?.len();
             if files > 0 {
                 locations.push(format!("{}，{files} 个文件", locate_scans(&checklist, &folder)));
             }

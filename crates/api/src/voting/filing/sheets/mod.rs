@@ -11,7 +11,7 @@ use yepiao_election::outcome::Subject;
 use yepiao_flows::accounts::access::{self, CommunityAccess};
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::accounts::communities;
-use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_server::http::reply;
 use yepiao_server::render::print::Document;

@@ -7,12 +7,15 @@ use yepiao_election::disclosure::Returned;
 use yepiao_election::language::Text;
 use yepiao_election::paper::Serials;
 use yepiao_election::weight::exact_sum;
-use yepiao_flows::voting::filing::counts::{self, CountEvent};
-use yepiao_flows::voting::filing::remarks::list_remarks;
-use yepiao_flows::voting::filing::{self, figures};
-use yepiao_flows::voting::mandates::{self, Mandate, Terms};
-use yepiao_flows::voting::paper::boxes::{self, BoxOpening};
-use yepiao_flows::voting::{counting, notices, objections, paper, periods, polls, ties};
+use yepiao_flows::voting::balloting::mandates::{self, Mandate, Terms};
+use yepiao_flows::voting::balloting::paper;
+use yepiao_flows::voting::balloting::paper::boxes::{self, BoxOpening};
+use yepiao_flows::voting::convening::polls;
+use yepiao_flows::voting::reports::filing::counts::{self, CountEvent};
+use yepiao_flows::voting::reports::filing::remarks::list_remarks;
+use yepiao_flows::voting::reports::filing::{self, figures};
+use yepiao_flows::voting::reports::notices;
+use yepiao_flows::voting::results::{counting, objections, paper_count, periods, ties};
 use yepiao_flows::{Context, Error};
 use yepiao_server::render::print::count_sheet::{ISSUED_NOTE, describe_method};
 use yepiao_server::render::workbook::Cell;
@@ -245,7 +248,7 @@ fn add_paper_count(
     report: &mut Report,
 ) -> Result<(), Error> {
     let openings = boxes::list(ctx, source.poll)?;
-    let state = paper::state(ctx, source.poll)?;
+    let state = paper_count::state(ctx, source.poll)?;
     if openings.is_empty() {
         if state.serials.issued == 0 {
             report.add_text("本次没有发出纸质选票，不用开箱。");

@@ -12,14 +12,14 @@ use yepiao_election::package::AgendaItem;
 use yepiao_election::record::Edition;
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::governance::terms::{self, ElectedPerson};
-use yepiao_flows::voting::filing::figures::{self, CertifiedTotals, VoterTableRow};
-use yepiao_flows::voting::filing::remarks::list_remarks;
-use yepiao_flows::voting::notices::{self, ResultFigures};
-use yepiao_flows::voting::polls::signed_result::{
+use yepiao_flows::voting::convening::polls::signed_result::{
     ItemKind, ItemTotals, OptionVotes, Total, Verdict,
 };
-use yepiao_flows::voting::ties::{TieResult, read_tie_break};
-use yepiao_flows::voting::{counting, disclosure};
+use yepiao_flows::voting::reports::filing::figures::{self, CertifiedTotals, VoterTableRow};
+use yepiao_flows::voting::reports::filing::remarks::list_remarks;
+use yepiao_flows::voting::reports::notices::{self, ResultFigures};
+use yepiao_flows::voting::results::ties::{TieResult, read_tie_break};
+use yepiao_flows::voting::results::{counting, disclosure};
 use yepiao_flows::{Context, Error};
 use yepiao_server::render::print::poster::{format_percentage, offer_label, verdict_label};
 use yepiao_server::render::workbook::Cell;

@@ -3,7 +3,7 @@
 //!
 //! The upper part is cut off and put on the envelope. It has the serial as text and as QR code, the
 //! address, and a signature field. The lower part is the ballot, with the questions and the area.
-//! It has neither serial nor name (`flows::voting::paper`), but tellers may recognise a home by its
+//! It has neither serial nor name (`flows::voting::balloting::paper`), but tellers may recognise a home by its
 //! area, and the ballot warns of this.
 //!
 //! A signed ballot (记名) stays in one piece, with the label in a frame below its title. Each
@@ -23,8 +23,8 @@ use yepiao_election::outcome::Subject;
 use yepiao_election::package::ask::FAVOUR_AGAINST_ABSTAIN;
 use yepiao_election::package::{Agenda, AgendaItem, ChoiceItem, CommitteeItem, CommitteeVote};
 use yepiao_election::weight::SquareMetres;
-use yepiao_flows::voting::paper::IssuedPaper;
-use yepiao_flows::voting::polls::{self, Contact, Poll};
+use yepiao_flows::voting::balloting::paper::IssuedPaper;
+use yepiao_flows::voting::convening::polls::{self, Contact, Poll};
 
 pub use self::postal::CoverDetails;
 use self::sheets::{Block, Height, QuestionLayout, paginate};

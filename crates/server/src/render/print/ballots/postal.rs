@@ -3,8 +3,8 @@
 
 use maud::{Html, html};
 use yepiao_assembly::ballot_kind::BallotKind;
-use yepiao_flows::voting::paper::IssuedPaper;
-use yepiao_flows::voting::polls::Poll;
+use yepiao_flows::voting::balloting::paper::IssuedPaper;
+use yepiao_flows::voting::convening::polls::Poll;
 use yepiao_store::accounts::community::Community;
 
 use super::{Header, label_units};

@@ -3,8 +3,8 @@
 use maud::{Html, html};
 use yepiao_assembly::list::table::label_unit;
 use yepiao_election::package::Agenda;
-use yepiao_flows::voting::doors::flats::FurtherFlats;
-use yepiao_flows::voting::paper::IssuedPaper;
+use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
+use yepiao_flows::voting::balloting::paper::IssuedPaper;
 
 use super::{Header, postal, render_ballots, short_title, style};
 use crate::render::print::Document;

@@ -3,8 +3,8 @@
 use yepiao_election::outcome::Majority;
 use yepiao_election::record::Edition;
 use yepiao_election::weight::SquareMetres;
-use yepiao_flows::voting::notices::ResultFigures;
-use yepiao_flows::voting::polls::signed_result::{ItemKind, ItemTotals, Total, Verdict};
+use yepiao_flows::voting::convening::polls::signed_result::{ItemKind, ItemTotals, Total, Verdict};
+use yepiao_flows::voting::reports::notices::ResultFigures;
 
 use super::meter::Meter;
 use super::{format_percentage, offer_label, verdict_label};

@@ -3,7 +3,7 @@
 use maud::{Html, html};
 use yepiao_election::area_bounds::AreaRange;
 use yepiao_election::outcome::Majority;
-use yepiao_flows::voting::polls::signed_result::ItemTotals;
+use yepiao_flows::voting::convening::polls::signed_result::ItemTotals;
 
 use super::to_basis_points;
 

@@ -10,10 +10,10 @@ use maud::{Html, html};
 use yepiao_election::package::{Candidate, CommitteeItem};
 use yepiao_election::record::Edition;
 use yepiao_election::weight::SquareMetres;
-use yepiao_flows::voting::filing::figures::Turnout;
-use yepiao_flows::voting::filing::remarks::list_notes;
-use yepiao_flows::voting::notices::ResultFigures;
-use yepiao_flows::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
+use yepiao_flows::voting::convening::polls::signed_result::{ItemKind, ItemTotals, Verdict};
+use yepiao_flows::voting::reports::filing::figures::Turnout;
+use yepiao_flows::voting::reports::filing::remarks::list_notes;
+use yepiao_flows::voting::reports::notices::ResultFigures;
 
 use self::item::{Line, PosterItem, list_items};
 use self::layout::Layout;

@@ -1,8 +1,8 @@
 use serde_json::{Value, json};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::{CommitteeVote, Scope};
-use yepiao_flows::voting::disclosure::PrintedDisclosure;
-use yepiao_flows::voting::filing::figures::CertifiedTotals;
+use yepiao_flows::voting::reports::filing::figures::CertifiedTotals;
+use yepiao_flows::voting::results::disclosure::PrintedDisclosure;
 
 use super::*;
 use crate::render::print::offers::tests::build_choice;

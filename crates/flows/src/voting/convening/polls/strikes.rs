@@ -1,0 +1,172 @@
+//! Removes candidates after the announcement because they withdrew, are not eligible, or died
+//! ([`yepiao_election::strike`]).
+//!
+//! Before the announcement, the list of candidates is simply published again.
+
+use yepiao_assembly::course::CourseRefusal;
+use yepiao_election::strike::{MAX_REASON, Strike, StrikeCause};
+use yepiao_store::Timestamp;
+use yepiao_store::ids::{AccountId, PollId};
+use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::base::fields;
+use crate::voting::convening::log;
+use crate::voting::convening::polls::{
+    Agenda, AgendaItem, CommunityAccess, Context, Error, LockedPoll, LogEntry, Phase, Poll, Refusal,
+};
+use crate::{FieldError, Result, ResultExt as _};
+
+/// A candidate who was removed from the ballot.
+#[derive(Debug)]
+pub struct RemovedCandidate {
+    /// The published document that states the candidate and the reason.
+    pub strike: Strike,
+    /// The time of the removal.
+    pub at: Timestamp,
+    /// Index of the log entry that contains the removal's digest. `None` until voting begins.
+    pub log_index: Option<i64>,
+}
+
+/// The input for removing a candidate from the ballot.
+pub(crate) struct NewRemoval<'s> {
+    /// The candidate's position in the published list.
+    pub(crate) candidate: usize,
+    /// The category of the reason for the removal.
+    pub(crate) cause: StrikeCause,
+    /// The public reason. Required unless the candidate withdraws.
+    pub(crate) reason: Option<&'s str>,
+    /// Account and title of the staff member who records the removal; `None` if the candidate did
+    /// it.
+    pub(crate) recorded_by: Option<(&'s AccountId, String)>,
+}
+
+/// The removed candidates of a poll, in the published order.
+pub(super) fn list_removed_candidates(
+    ctx: &mut Context<'_>,
+    poll: &PollId,
+) -> Result<Vec<RemovedCandidate>> {
+    let parse_row = |row: Row| {
+        let strike =
+            Strike::parse(row.document.as_bytes()).or_corrupt("candidate_strikes.document")?;
+        Ok(RemovedCandidate { strike, at: row.struck_at, log_index: row.log_idx })
+    };
+    candidate_strike::list(ctx.conn, poll)?.into_iter().map(parse_row).collect()
+}
+
+/// Removes a candidate from the ballot by decision of the chair.
+pub fn remove_candidate_by_chair(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &LockedPoll,
+    candidate: usize,
+    cause: StrikeCause,
+    reason: Option<&str>,
+) -> Result<()> {
+    let account = &access.caller().account;
+    let name = poll.identify(ctx, account)?.name().to_owned();
+    remove_candidate(
+        ctx,
+        poll,
+        NewRemoval {
+            candidate,
+            cause,
+            reason,
+            recorded_by: Some((account, poll.origin.convener.name_chair(&name))),
+        },
+    )
+}
+
+/// Removes a candidate from the ballot. This is allowed only until voting ends, because somebody
+/// who knows the totals could choose the winners this way.
+pub(crate) fn remove_candidate(
+    ctx: &mut Context<'_>,
+    poll: &LockedPoll,
+    new: NewRemoval<'_>,
+) -> Result<()> {
+    if poll.phase() < Phase::Announced {
+        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
+    }
+    if poll.are_totals_knowable() || poll.find_missed_start(ctx)?.is_some() {
+        return Err(Refusal::CountedAlready.into());
+    }
+
+    let election = poll.items.iter().enumerate().find_map(|(index, item)| match item {
+        AgendaItem::Committee(election) => Some((index, election.labels())),
+        AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
+    });
+    let (item, labels) = election.ok_or(Refusal::NothingToElect)?;
+    let name = labels.get(new.candidate).ok_or(Error::NotFound)?;
+    if poll.removed_candidates.iter().any(|struck| struck.strike.candidate == new.candidate) {
+        return Err(Refusal::StruckAlready.into());
+    }
+
+    let reason = new.reason.map(|reason| fields::line("reason", reason, MAX_REASON)).transpose()?;
+    if reason.is_none() && new.cause != StrikeCause::Withdrew {
+        return Err(Refusal::Field { field: "reason", reason: FieldError::Empty }.into());
+    }
+
+    let account = new.recorded_by.as_ref().map(|(account, _)| *account);
+    let authority =
+        new.recorded_by.as_ref().map_or_else(|| name.clone(), |(_, title)| title.clone());
+    let strike =
+        Strike::new(&poll.row.id, (item, new.candidate), name, (new.cause, reason), authority);
+
+    let candidate = i64::try_from(new.candidate).map_err(|_| Error::NotFound)?;
+    let document = strike.to_bytes().or_corrupt("candidate_strikes.document")?;
+    let row = Row {
+        poll_id: poll.row.id.clone(),
+        candidate,
+        document: String::from_utf8(document).or_corrupt("candidate_strikes.document")?,
+        struck_at: ctx.now,
+        struck_by: account.cloned(),
+        log_idx: None,
+    };
+    candidate_strike::add(ctx.conn, &row)?;
+    if poll.course.opening().is_some() {
+        log_candidate_removal(ctx, &poll.row.id, &strike)?;
+    }
+
+    let details = [("candidate", candidate.into())];
+    audit::record(
+        ctx,
+        &poll.row.community_id,
+        account,
+        Entry::CandidateStruck,
+        &poll.row.id,
+        &details,
+    )
+}
+
+/// Marks the removed candidates in a package, for printing paper ballots.
+pub(crate) fn mark_removed_candidates(package: &mut Agenda, struck: &[RemovedCandidate]) {
+    for RemovedCandidate { strike, .. } in struck {
+        if let Some(AgendaItem::Committee(election)) = package.items.get_mut(strike.item)
+            && let Some(candidate) = election.candidates.get_mut(strike.candidate)
+        {
+            candidate.name.push_str("（不能当选）");
+        }
+    }
+}
+
+/// Appends the digest of a candidate's removal to the poll's log.
+fn log_candidate_removal(ctx: &mut Context<'_>, poll: &PollId, strike: &Strike) -> Result<()> {
+    let sha256 = strike.digest().or_corrupt("candidate_strikes.document")?;
+    let appended = log::append(ctx, poll, LogEntry::Notice { sha256 })?;
+
+    let candidate = i64::try_from(strike.candidate)?;
+    Ok(candidate_strike::set_log_index(
+        ctx.conn,
+        poll,
+        candidate,
+        i64::try_from(appended.leaf.index)?,
+    )?)
+}
+
+/// Logs the candidate removals made before voting began. Called right after the log is started.
+pub(crate) fn log_pending_removals(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    poll.removed_candidates
+        .iter()
+        .filter(|struck| struck.log_index.is_none())
+        .try_for_each(|struck| log_candidate_removal(ctx, &poll.row.id, &struck.strike))
+}

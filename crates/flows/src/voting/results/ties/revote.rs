@@ -1,0 +1,107 @@
+//! Re-votes (再次表决): if a tie leaves seats unfilled and the rule set requires it, the owners
+//! vote again.
+//!
+//! A re-vote is a [second round](super::second_round) among the tied candidates. No new nominations
+//! are allowed.
+
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::meaning::ItemMeaning;
+use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
+use yepiao_election::rules::TieRule;
+use yepiao_election::ruling::Remedy;
+use yepiao_store::ids::PollId;
+use yepiao_store::voting::poll_origin::{self, Purpose};
+
+use crate::voting::convening::nominations;
+use crate::voting::convening::polls::signed_result::{SignedResult, Tie};
+use crate::voting::convening::polls::{self, LockedPoll, Poll};
+use crate::voting::results::counting::{self, Version};
+use crate::voting::results::ties::second_round::{SecondRound, check_result_published};
+use crate::{CommunityAccess, Context, Refusal, Result, reactions};
+
+/// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does
+/// not need a re-vote.
+fn find_seat_tie(result: SignedResult) -> Option<Tie> {
+    result.into_election()?.readings.by_rule.ties.into_iter().find(|tie| tie.seats > 0)
+}
+
+/// Whether the poll is a re-vote on a tie that a recount or an annulment has since changed or
+/// removed.
+pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let Some(first_round) = poll.revote_of() else { return Ok(false) };
+    let Some(tie) = find_seat_tie(counting::certified_result(ctx, first_round)?.result) else {
+        return Ok(true);
+    };
+
+    let created_at = u64::try_from(poll.row.created_at)?;
+    let precedes_recount = counting::list_corrections(ctx, first_round)?.iter().any(|correction| {
+        matches!(correction.remedy, Remedy::Recount { .. }) && created_at < correction.time
+    });
+    if !precedes_recount {
+        return Ok(false);
+    }
+
+    let original = counting::load_result(ctx, first_round, Version::Original)?.result;
+    Ok(find_seat_tie(original) != Some(tie))
+}
+
+/// Lists the re-votes on the poll's current tie.
+fn list_revotes(ctx: &mut Context<'_>, tied_poll: &PollId) -> Result<Vec<Poll>> {
+    let mut current = Vec::new();
+    for id in poll_origin::list_sequels(ctx.conn, tied_poll, Purpose::Revote)? {
+        let revote = polls::load_as_system(ctx, &id)?;
+        if !is_outdated_revote(ctx, &revote)? {
+            current.push(revote);
+        }
+    }
+    Ok(current)
+}
+
+fn are_all_cancelled(revotes: &[Poll]) -> bool {
+    revotes.iter().all(|revote| revote.phase() == Phase::Cancelled)
+}
+
+/// Whether the last re-vote on this poll's tie was cancelled with none of its candidates left.
+pub(crate) fn is_tie_abandoned(ctx: &mut Context<'_>, tied_poll: &PollId) -> Result<bool> {
+    let revotes = list_revotes(ctx, tied_poll)?;
+
+    match revotes.iter().max_by_key(|revote| revote.row.created_at) {
+        Some(last) if are_all_cancelled(&revotes) => nominations::have_all_dropped_out(ctx, last),
+        _ => Ok(false),
+    }
+}
+
+/// Creates a re-vote between the tied candidates, with a fixed question. The result of `tied_poll`
+/// must be public already.
+pub fn create_revote(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    tied_poll: &LockedPoll,
+) -> Result<Poll> {
+    check_result_published(tied_poll)?;
+    let election = tied_poll.election().ok_or(Refusal::NothingToElect)?;
+    let tie = find_seat_tie(counting::certified_result(ctx, &tied_poll.row.id)?.result)
+        .ok_or(Refusal::NoTie)?;
+    if tied_poll.rules.rules().tie.value == TieRule::Lot {
+        return Err(Refusal::TieByLot.into());
+    }
+    if !are_all_cancelled(&list_revotes(ctx, &tied_poll.row.id)?) {
+        return Err(Refusal::RevoteBegun.into());
+    }
+    reactions::before_revote_created(ctx, tied_poll)?;
+
+    let item = AgendaItem::Committee(CommitteeItem {
+        title: SecondRound::Revote.mark_title(&election.title),
+        text: election.text.clone(),
+        scope: Scope::Vacancies,
+        seats: tie.seats,
+        alternates: tie.alternates,
+        vote: election.vote,
+        candidates: Vec::new(),
+    });
+
+    let poll =
+        SecondRound::Revote.create(ctx, access, tied_poll, vec![(item, ItemMeaning::default())])?;
+    nominations::copy_tied_candidates(ctx, tied_poll, &tie.candidates, &poll)?;
+    Ok(poll)
+}
