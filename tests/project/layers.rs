@@ -1,6 +1,7 @@
 //! Rules about imports that Cargo cannot enforce: the order of areas and stages in `flows`, the
 //! independence of the routes, and what the pure layers may not use. Every path in every source
-//! file is checked, also in macros and attributes.
+//! file is checked, also in macros and attributes. A call to a method that a later area adds to an
+//! earlier type has no path, so it is not found.
 
 use std::fmt;
 
@@ -330,6 +331,10 @@ fn the_sources_follow_the_import_rules() {
         .map(|v| v.to_string())
         .collect();
     assert!(found.is_empty(), "\n{}", found.join("\n"));
+
+    let (_, reactions) = files.iter().find(|(name, _)| name == REACTIONS).unwrap();
+    let is_reexport = |line: &str| line.starts_with("pub") && line.contains(" use ");
+    assert!(!reactions.lines().any(is_reexport), "a re-export would hide a later module");
 
     // Check that the rules can fail, by testing the same source under another path.
     let group = &files.iter().find(|(name, _)| name == "crates/crypto/src/group.rs").unwrap().1;

@@ -1,5 +1,5 @@
-//! The calls from an earlier area or stage into a later one. This is the only module that every area may
-//! call and that may call every area.
+//! The calls from an earlier area or stage into a later one. This is the only module that every
+//! area may call and that may call every area.
 //!
 //! Each function runs inside its caller's transaction, at the place of the call, so the caller
 //! decides the order of the locks.
@@ -9,6 +9,7 @@ use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::ids::{AccountId, CommunityId, OwnerId, PollId};
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::objection::ObjectionTopic;
+use yepiao_store::voting::paper::InvalidReason;
 
 use crate::accounts::communities::Jurisdiction;
 use crate::accounts::roles::Role;
@@ -21,10 +22,10 @@ use crate::governance::lists::lapses;
 use crate::governance::petitions::initiator::Initiator;
 use crate::governance::terms;
 use crate::owners::rolls::Unit;
+use crate::voting::balloting::paper::Envelope;
 use crate::voting::convening::{nominations, polls};
-pub(super) use crate::voting::results::disputed_envelopes::publish as after_envelope_disputed;
 use crate::voting::results::objections::{self, ObjectionInput};
-use crate::voting::results::{disclosure, finality, rulings};
+use crate::voting::results::{disclosure, disputed_envelopes, finality, rulings};
 use crate::{CommunityAccess, Context, Result};
 
 /// Checks the codes that a staff member entered, and consumes them if all are correct.
@@ -135,6 +136,18 @@ pub(super) fn after_poll_locked(ctx: &mut Context<'_>, poll: &polls::Poll) -> Re
 
 pub(super) fn is_recount_running(ctx: &mut Context<'_>, poll: &polls::Poll) -> Result<bool> {
     Ok(rulings::find_count_under_review(ctx, poll)?.is_some())
+}
+
+/// Publishes two tellers' dispute as an upheld objection, and returns its number.
+pub(super) fn after_envelope_disputed(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &polls::LockedPoll,
+    envelope: &Envelope,
+    reason: InvalidReason,
+    by: &[String; 2],
+) -> Result<i64> {
+    disputed_envelopes::publish(ctx, access, poll, envelope, reason, by)
 }
 
 /// Makes the result final, unless it is waiting for a ruling.

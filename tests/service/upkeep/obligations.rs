@@ -41,7 +41,9 @@ fn display_roll<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
     poll.step("publish-roll", &json!({ "roll_version": version }));
     record_posting(&poll.chair, &freeze_notice(&poll.chair, &poll.path, "roll"));
     poll.wait(server, 13 * DAY);
-    assert_eq!(find_task(&read_list(&poll.chair, &poll.community), "announce")["step"], "announce");
+    let today = read_list(&poll.chair, &poll.community);
+    assert_eq!(find_task(&today, "announce")["step"], "announce");
+    assert!(today.to_string().contains("Ready for the next step"), "{today}");
     poll
 }
 
@@ -138,6 +140,7 @@ fn assert_roll_blocks_announcement(poll: &Announced<'_>, code: &str) {
     assert_eq!(list_blockers(&read_road(poll)["next"]), [code]);
     let today = read_list(&poll.chair, &poll.community);
     find_task(&today, "check_roll");
+    assert!(today.to_string().contains("The next step is not possible yet"), "{today}");
     assert!(!offers_step(&today), "{today}");
 }
 
@@ -177,12 +180,17 @@ fn a_list_that_must_be_published_again_needs_no_notice(server: &Server) {
 
 #[test]
 fn trustees_are_not_called_while_the_ballots_are_being_added_up() {
-    let server = Server::simulated(&[]);
+    let server = Server::on_sqlite();
     let mut open = Open::new(&server, 3);
     open.ends(None);
-    let Announced { chair, community, .. } = &open.poll;
+    let (community, login) = (open.poll.community.clone(), open.poll.chair.login.clone());
+    drop(open);
+
+    let now = server.now();
+    let server = server.restarted_at(now);
+    let chair = server.sign_in(&login, PASSWORD);
     let read_title =
-        || find_task(&read_list(chair, community), "finish_count")["title"]["en"].clone();
+        || find_task(&read_list(&chair, &community), "finish_count")["title"]["en"].clone();
     assert_eq!(read_title(), "Have the trustees sign and decrypt the totals");
 
     // A simulated server runs no job until it is told to.

@@ -1,5 +1,5 @@
 //! The public logs: their leaves, the Merkle tree and each voter's participation.
-//! `yepiao_flows::voting::log` decides which entries are allowed.
+//! `yepiao_flows::voting::convening::log` decides which entries are allowed.
 
 use std::ops::Range;
 

@@ -1,8 +1,8 @@
 //! Identity checks (核验), which let an owner's browser sign in and vote without an SMS code.
 //!
 //! A check is one staff member's approval. For a live check, the owner makes a [request](requests)
-//! and a witness confirms it (`voting/casting/advance_check.rs`). A reviewer can also approve a
-//! registration's photo (`voting/enrolments/review.rs`).
+//! and a witness confirms it (`voting/balloting/casting/advance_check.rs`). A reviewer can also
+//! approve a registration's photo (`voting/balloting/enrolments/review.rs`).
 
 pub mod requests;
 
@@ -54,7 +54,7 @@ pub struct Check {
     pub witness_name: String,
     /// The name of the person who revoked the check, or made a newer one.
     pub ended_by_name: Option<String>,
-    /// Empty until `voting::casting::ballot_access` fills it in.
+    /// Empty until `voting::balloting::casting::ballot_access` fills it in.
     pub ballots: Vec<BallotAccess>,
 }
 

@@ -162,6 +162,8 @@ pub(super) fn describe_poll(
     let awaits_notice =
         matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
             && counted.obligations.awaits_notice(phase);
+    let is_blocked =
+        counted.obligations.next.as_ref().is_some_and(|next| !next.list_blockers().is_empty());
     let has_lapsed = poll.has_lapsed(ctx.now);
     let awaits_count = poll.find_missed_start(ctx)?.is_some();
     let note = match day {
@@ -209,6 +211,11 @@ pub(super) fn describe_poll(
             additions.fold(fill_day(dated, day, today), |[zh, en], [more_zh, more_en]| {
                 [zh + &more_zh, en + &more_en]
             })
+        }
+        None if is_blocked
+            && matches!(phase, Phase::RollPublished | Phase::CandidatesPublished) =>
+        {
+            ["还不能进行下一步", "The next step is not possible yet"].map(str::to_owned)
         }
         None => undated.map(str::to_owned),
     };

@@ -1,4 +1,4 @@
-//! The first stage: a poll from its draft to the announcement, and the records that it keeps.
+//! The first stage: the poll, its state changes and the records that every later stage uses.
 
 pub mod annexes;
 pub mod chronology;

@@ -1,4 +1,4 @@
-//! Tells staff what is due and what is wrong. This reads every stage, and no stage depends on it.
+//! The fifth stage: tells staff what is due and what is wrong, at any point of an election.
 
 pub mod filing_steps;
 mod holiday_review;

@@ -1,6 +1,7 @@
-//! Works out the finding of an answer to an objection.
+//! Determines and stores the finding when an objection is answered.
 
 use std::collections::BTreeSet;
+
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::{Weight, checked_sum};
 use yepiao_store::voting::objection::{

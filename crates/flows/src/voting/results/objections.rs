@@ -6,8 +6,8 @@
 //!
 //! An unanswered objection blocks the poll's next step
 //! ([`Course`](yepiao_assembly::course::Course)). After the announcement, an objection can no
-//! longer change the roll or the lists. If it is upheld, its [finding](crate::voting::balloting::findings) says which
-//! votes are in doubt.
+//! longer change the roll or the lists. If it is upheld, its
+//! [finding](crate::voting::balloting::findings) says which votes are in doubt.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;

@@ -1,9 +1,10 @@
 //! Voting for owners who live elsewhere. The service generates and stores their credential, and
 //! releases it (hands it out) to somebody who has the serial that was sent by SMS.
 //!
-//! The serial of a slip sent by SMS ([`crate::voting::balloting::opening::remote`]) replaces the proof of
-//! possession. Without the serial, no message is sent and no attempt is counted. Serials of printed
-//! slips are not looked up, so they get exactly the same response as serials that do not exist.
+//! The serial of a slip sent by SMS ([`crate::voting::balloting::opening::remote`]) replaces the
+//! proof of possession. Without the serial, no message is sent and no attempt is counted. Serials
+//! of printed slips are not looked up, so they get exactly the same response as serials that do not
+//! exist.
 //!
 //! The link does not name the poll, because the link is part of a message template that the carrier
 //! reviewed, and only a short code may vary in it ([`yepiao_assembly::message::template`]). The

@@ -1,9 +1,9 @@
 //! Whoever minds a ballot box ticks the flats that use it (打勾), and staff enter those ticks.
 //!
 //! A tick is one person's word, so it never affects a ballot or the count. It only feeds the
-//! [estimate](crate::voting::balloting::casting::estimate), and shows afterwards whose envelope is missing.
-//! Ticks are not stored as visits, because the filed register of deliveries lists those, and must
-//! not show who voted on paper.
+//! [estimate](crate::voting::balloting::casting::estimate), and shows afterwards whose envelope is
+//! missing. Ticks are not stored as visits, because the filed register of deliveries lists those,
+//! and must not show who voted on paper.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 

@@ -1,8 +1,7 @@
-//! Delivery by public notice (公告送达) to owners who did not receive their slip.
+//! Reads the notices that deliver ballots to owners who did not receive their slip (公告送达).
 //!
-//! The list of notice kinds must not change, so this notice is a [`Kind::Reminder`] with its own
-//! title and body. The list of flats is parsed from the frozen text, because staff may edit the
-//! draft and only the posted text is binding.
+//! The list of flats is parsed from the frozen text, because staff may edit the draft and only the
+//! posted text is binding.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -13,7 +12,7 @@ use yepiao_store::Timestamp;
 use crate::voting::balloting::doors::Household;
 use crate::voting::balloting::doors::visits::Outcome;
 use crate::voting::balloting::opening::deliveries::State;
-use crate::voting::convening::notice_records::{self};
+use crate::voting::convening::notice_records;
 use crate::voting::convening::polls::Poll;
 use crate::{Context, Result};
 

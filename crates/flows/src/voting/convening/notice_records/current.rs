@@ -4,15 +4,14 @@
 use std::collections::HashMap;
 
 use yepiao_assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords, Phase};
-use yepiao_assembly::notice::Kind;
+use yepiao_assembly::notice::{self, Kind};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Text;
 use yepiao_store::Timestamp;
 use yepiao_store::ids::{NoticeId, PollId};
+use yepiao_store::voting::notice as rows;
 
-use crate::voting::convening::notice_records::{
-    Notice, notice, posting_summary, rows, summarize_postings,
-};
+use crate::voting::convening::notice_records::{Notice, posting_summary, summarize_postings};
 use crate::voting::convening::polls::Poll;
 use crate::{Context, Result};
 

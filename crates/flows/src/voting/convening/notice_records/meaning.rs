@@ -83,7 +83,7 @@ impl Notice {
     }
 
     /// The places where the notice had to be posted at an earlier time.
-    pub(crate) fn list_places_at(&self, at: Timestamp) -> Vec<String> {
+    pub(super) fn list_places_at(&self, at: Timestamp) -> Vec<String> {
         let dropped_later = self.dropped_places().iter().filter(|dropped| dropped.at > at);
         self.places.iter().chain(dropped_later.map(|dropped| &dropped.place)).cloned().collect()
     }

@@ -1,5 +1,5 @@
-//! Reads stored notices and their postings, on which the legal periods depend. Writing a notice
-//! needs facts from every stage, so that comes later.
+//! Reads stored notices and their postings, on which the legal periods depend. Notices are written
+//! in `reports`, because they also state facts about the voting and the result.
 
 mod current;
 pub mod meaning;
@@ -7,6 +7,7 @@ pub mod meaning;
 pub(crate) use current::{
     CurrentNotice, current_publication, find_current_notice, load_meeting_notices,
 };
+
 use jiff::civil::Date;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::notice::posting::{self, PostingSummary};
@@ -99,7 +100,7 @@ impl Notice {
         Ok(None)
     }
 
-    pub(crate) fn load_community(&self, ctx: &mut Context<'_>) -> Result<Community> {
+    fn load_community(&self, ctx: &mut Context<'_>) -> Result<Community> {
         let poll = poll_rows::by_id(ctx.conn, &self.row.poll_id)?.ok_or(Error::NotFound)?;
         community::by_id(ctx.conn, &poll.community_id)?.ok_or(Error::NotFound)
     }
@@ -157,7 +158,7 @@ pub(crate) fn load_postings(ctx: &mut Context<'_>, notice: &Notice) -> Result<Ve
 
 /// Summarises where and for how long a notice was posted. `entries` must hold all of its postings,
 /// oldest first.
-pub(crate) fn summarize_postings(
+fn summarize_postings(
     entries: Vec<rows::Posting>,
     digest: Digest,
     places: &[String],

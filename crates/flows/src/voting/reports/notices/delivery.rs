@@ -1,4 +1,6 @@
 //! Drafts the notice that delivers ballots to homes that could not be reached (公告送达).
+//!
+//! The list of notice kinds must not change, so this is a [`Kind::Reminder`] with its own text.
 
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{Kind, Part};

@@ -8,6 +8,7 @@ use yepiao_election::package::Scope;
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::ids::NoticeId;
+use yepiao_store::voting::notice as rows;
 
 use crate::accounts::rehearsal;
 use crate::voting::convening::notice_records::{
@@ -15,7 +16,6 @@ use crate::voting::convening::notice_records::{
 };
 use crate::voting::convening::polls::Poll;
 use crate::voting::reports::notices::disclosed::drop_outdated;
-use crate::voting::reports::notices::rows;
 use crate::{Context, Result};
 
 /// The status of a required notice.

@@ -41,7 +41,7 @@ use yepiao_store::ids::PollId;
 use yepiao_store::voting::{notice as rows, poll as poll_rows};
 
 use crate::voting::convening::notice_records::Notice;
-use crate::voting::convening::polls::{self};
+use crate::voting::convening::polls;
 use crate::{Context, Error, Result};
 
 /// Returns a page of a poll's frozen notices, oldest first. Fails with [`Error::NotFound`] for a

@@ -6,6 +6,7 @@ use yepiao_assembly::spelling::address;
 use yepiao_election::language::Text;
 use yepiao_election::roll::UnitUse;
 use yepiao_store::owners::roll_unit;
+use yepiao_store::voting::notice as rows;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::{column, fields};
@@ -14,7 +15,6 @@ use crate::voting::convening::notice_records::meaning::DroppedPlace;
 use crate::voting::convening::notice_records::{self, Notice, load_postings};
 use crate::voting::convening::polls::Poll;
 use crate::voting::reports::notices::posting::follow_posting_change;
-use crate::voting::reports::notices::rows;
 use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 /// Maximum number of places where a notice is posted.

@@ -1,10 +1,11 @@
 //! The posting log: photos that show where a notice was posted and where it was found missing.
 
-use yepiao_assembly::notice::posting::{self};
+use yepiao_assembly::notice::posting;
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::language::Text;
 use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::ids::PostingId;
+use yepiao_store::voting::notice as rows;
 use yepiao_store::{TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
@@ -13,7 +14,6 @@ use crate::base::files::{self, Kind as FileKind, Owner, SanitisedFile};
 use crate::base::{clock, fields};
 use crate::voting::convening::notice_records::Notice;
 use crate::voting::convening::polls;
-use crate::voting::reports::notices::rows;
 use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// How far the photographer's clock may be ahead of the server's.

@@ -8,6 +8,7 @@ use yepiao_assembly::notice::{Kind, NoticeFault, Part, PartText, Window};
 use yepiao_assembly::pasted::{clean_document, clean_line};
 use yepiao_assembly::{fund, scope};
 use yepiao_crypto::hash::Digest;
+use yepiao_store::voting::notice as rows;
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::{column, fields};
@@ -18,7 +19,7 @@ use crate::voting::convening::notice_records::meaning::{CommitteePlaces, NoticeM
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::reports::notices::places::{MAX_PLACES, list_default_places};
 use crate::voting::reports::notices::prefill::{collect_prefill, copy_voting_place};
-use crate::voting::reports::notices::{disclosed, resets, rows, seats};
+use crate::voting::reports::notices::{disclosed, resets, seats};
 use crate::{
     CommunityAccess, Context, Error, Faults, FieldError, InvalidField, Refusal, Result,
     ResultExt as _,

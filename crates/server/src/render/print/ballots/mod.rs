@@ -3,8 +3,8 @@
 //!
 //! The upper part is cut off and put on the envelope. It has the serial as text and as QR code, the
 //! address, and a signature field. The lower part is the ballot, with the questions and the area.
-//! It has neither serial nor name (`flows::voting::balloting::paper`), but tellers may recognise a home by its
-//! area, and the ballot warns of this.
+//! It has neither serial nor name (`flows::voting::balloting::paper`), but tellers may recognise a
+//! home by its area, and the ballot warns of this.
 //!
 //! A signed ballot (记名) stays in one piece, with the label in a frame below its title. Each
 //! further sheet names the flat and is signed too, so that it cannot be swapped.
