@@ -6,7 +6,7 @@ use crate::builders::nominations::form;
 use crate::simulation::client::{Actor, items, text};
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
-use crate::simulation::world::{Person, address};
+use crate::simulation::world::{News, Person, address};
 
 impl Run<'_> {
     pub(super) fn open_nomination(&mut self) -> Option<()> {
@@ -95,6 +95,10 @@ impl Run<'_> {
     pub(super) fn review_nominations(&mut self) -> Option<()> {
         let verdict = json!({ "verdict": "accept", "saw_document": true });
         let mut outcome = None;
+        // A stand-in who arrives during the nominations has no members yet.
+        if self.client.account(Actor::Member).is_none() {
+            self.complete_team();
+        }
 
         for (step, reviewer) in
             [(Step::Review, Actor::Member), (Step::SecondReview, Actor::OtherMember)]
@@ -154,8 +158,21 @@ impl Run<'_> {
         self.post(Actor::Chair, &format!("/candidates/{position}/strike"), &body).done()
     }
 
+    /// A repeat copies the nominations, and its task says to ask who is still willing to stand.
+    fn ask_carried_nominees(&self) {
+        for nomination in self.list_nominations() {
+            let person = self.world.recognise(text(&nomination["name"]));
+            if person.is_some_and(|one| self.world.news.contains(&News::Resignation(one))) {
+                self.act_on_nomination(Actor::Chair, &nomination["id"], "withdraw", &json!({}));
+            }
+        }
+    }
+
     pub(super) fn publish_candidates(&mut self) -> Option<()> {
         self.before(Step::PublishCandidates)?;
+        if self.focus > 0 {
+            self.ask_carried_nominees();
+        }
 
         let reply = self.conduct("/publish-candidates", &json!({ "rule": "strokes" }));
         if reply.code() == "nominations_undecided" {
