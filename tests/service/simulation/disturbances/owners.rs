@@ -2,6 +2,7 @@
 
 use super::Nature::{Ordinary, Slip, Trouble};
 use super::{ANY_TIME, Disturbance, IN_OFFICE, Quirk, ROOMS, Span};
+use crate::simulation::client::Stage;
 use crate::simulation::plan::Setting;
 use crate::simulation::run::Run;
 use crate::simulation::step::Step;
@@ -144,12 +145,18 @@ fn enter_stranger(run: &mut Run<'_>, room: Room) -> Option<()> {
     Some(())
 }
 
-/// Once a by-election has been called for the owner's seat, the correction cannot undo everything.
+/// The correction cannot undo everything once the candidates have been published without the owner,
+/// or a by-election has been called for her seat.
 fn correct_owner(run: &mut Run<'_>, room: Room) -> Option<()> {
     run.abandon(Quirk::Mistyped(room));
     run.enter_deed(room)?;
 
-    run.world.rounds.iter().all(|round| round.motive != Motive::Typo(room)).then_some(())
+    let owner = run.world.owner_of(room);
+    let was_left_out = run.round().nominees.contains(&owner)
+        && !run.entered().nominated.contains(&owner)
+        && run.read_stage() > Stage::Nomination;
+    let has_lost_seat = run.world.rounds.iter().any(|round| round.motive == Motive::Typo(room));
+    (!was_left_out && !has_lost_seat).then_some(())
 }
 
 fn withdraw(run: &mut Run<'_>, room: Room) -> Option<()> {
