@@ -180,7 +180,7 @@ fn a_list_that_must_be_published_again_needs_no_notice(server: &Server) {
 
 #[test]
 fn trustees_are_not_called_while_the_ballots_are_being_added_up() {
-    let server = Server::on_sqlite();
+    let server = Server::spawn(None);
     let mut open = Open::new(&server, 3);
     open.ends(None);
     let (community, login) = (open.poll.community.clone(), open.poll.chair.login.clone());
@@ -194,7 +194,10 @@ fn trustees_are_not_called_while_the_ballots_are_being_added_up() {
     assert_eq!(read_title(), "Have the trustees sign and decrypt the totals");
 
     // A simulated server runs no job until it is told to.
-    alter(&server, "UPDATE counts SET statement = NULL");
+    alter(
+        &server,
+        "UPDATE counts SET statement = NULL, people_tally = NULL, area_tally = NULL, ballots = NULL, area = NULL, tallied_at = NULL",
+    );
     assert_eq!(read_title(), "Finish the count");
 }
 
