@@ -2166,7 +2166,7 @@ paths:
             - [`reasons`](/problems/reasons): Give at least one reason for the rejection, with no duplicates
             - [`note`](/problems/note): Add a note explaining what you found
             - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
-            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee's eligibility is in doubt. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "412": {$ref: "#/components/responses/PreconditionFailed"}
         "422":
@@ -2269,9 +2269,8 @@ paths:
             - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first. Call `POST …/candidates/lots`, then `POST …/candidates/lots/seed`.
             - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots. List all nomination numbers in `order`, and give a `reason`.
             - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
-            - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
             - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
-            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee's eligibility is in doubt. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
@@ -2418,7 +2417,7 @@ paths:
             - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats. Change the `items` with `PUT …/polls/{poll}`.
             - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question. Change the `items` with `PUT …/polls/{poll}`.
             - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again. Change the `items` with `PUT …/polls/{poll}`, or have the candidate change their form with `PUT …/public/nominations/{number}`.
-            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee's eligibility is in doubt. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
             - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the poll's progress in `GET …/polls/{poll}/road`. Until the announcement, the chair can return to an earlier state with `POST …/go-back`. After voting, `GET …/public/polls/{poll}/count` shows what the count is waiting for.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
             - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `PUT …/notices/{notice}`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in the `override_reasons` of the next step, such as `POST …/open`.
@@ -6026,7 +6025,7 @@ components:
       properties:
         doubt:
           $ref: "#/components/schemas/RollDoubt"
-          description: How this nomination conflicts with the latest roll. Missing if there is no conflict.
+          description: "How this nomination conflicts with the latest roll or the committee, if it does."
         form_state:
           $ref: "#/components/schemas/FormState"
           description: How an unchecked form compares with the roll. Missing once it is a nomination.
@@ -7017,7 +7016,7 @@ components:
         shortened, or that the result was corrected or annulled. A `note` is an irregularity that cannot change the
         outcome. Everything else is a `fact`."
       enum: [fact, note, warning]
-    RemovalCause: {type: string, enum: [died, not_on_roll, duplicate]}
+    RemovalCause: {type: string, enum: [died, not_on_roll, duplicate, sitting]}
     RemovedCandidate:
       type: object
       description: A candidate who was removed from the election after the announcement.
@@ -7184,7 +7183,7 @@ components:
         parking_counts: {type: boolean}
         with_parking: {$ref: "#/components/schemas/Votes"}
         without_parking: {$ref: "#/components/schemas/Votes"}
-    RollDoubt: {type: string, enum: [not_on_roll, duplicate]}
+    RollDoubt: {type: string, enum: [not_on_roll, duplicate, sitting]}
     RollHolder:
       type: object
       description: A person whom the roll lists as a right holder of the unit.

@@ -135,7 +135,7 @@ pub(super) fn after_poll_locked(ctx: &mut Context<'_>, poll: &polls::Poll) -> Re
 }
 
 pub(super) fn is_recount_running(ctx: &mut Context<'_>, poll: &polls::Poll) -> Result<bool> {
-    Ok(rulings::find_count_under_review(ctx, poll)?.is_some())
+    rulings::is_recount_running(ctx, poll)
 }
 
 /// Publishes two tellers' dispute as an upheld objection, and returns its number.

@@ -3,9 +3,10 @@
 use crate::builders::drafts::ROLL;
 use crate::builders::nominations::form;
 use crate::builders::offices::Office;
+use crate::builders::polls::step;
 use crate::builders::rolls::{ZHANG, set_owners};
 use crate::builders::{
-    find_task, freeze_notice, import_without_ids, make_key, read_first_row, read_list,
+    find_task, freeze_notice, import_without_ids, later, make_key, read_first_row, read_list,
     record_posting, supervise,
 };
 use crate::prelude::*;
@@ -142,6 +143,9 @@ fn assert_roll_blocks_announcement(poll: &Announced<'_>, code: &str) {
     find_task(&today, "check_roll");
     assert!(today.to_string().contains("The next step is not possible yet"), "{today}");
     assert!(!offers_step(&today), "{today}");
+
+    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
+    step(&poll.chair, &poll.path, "announce", &dates).problem(409, code);
 }
 
 fn a_new_namesake_blocks_the_announcement_in_every_view(server: &Server) {

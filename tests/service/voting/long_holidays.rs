@@ -1,9 +1,12 @@
 //! Tests that suggested dates avoid long holidays or name them.
 
 use crate::builders::drafts::{election, time};
-use crate::builders::fictional_holidays;
 use crate::builders::holidays::HOLIDAYS;
 use crate::builders::nominations::roll;
+use crate::builders::polls::step;
+use crate::builders::{
+    fictional_holidays, freeze_notice, list_kinds, read_list, record_posting, wait_days,
+};
 use crate::prelude::*;
 
 /// A small election under the national rules, whose roll is ready to be published.
@@ -97,7 +100,24 @@ fn a_missing_holiday_table_is_reported_until_the_operator_enters_it(server: &Ser
     assert_eq!(list_warnings(&draft.preview_publication(), "holidays_missing"), [""; 0]);
 }
 
+fn the_polls_card_agrees_with_today_while_the_holidays_are_unknown(server: &Server) {
+    let Draft { mut chair, path, roll_version, .. } = Draft::on(server, "2028-03-01", None);
+    step(&chair, &path, "publish-roll", &json!({ "roll_version": roll_version })).ok(200);
+    for kind in ["group_formed", "roll", "call_for_candidates"] {
+        record_posting(&chair, &freeze_notice(&chair, &path, kind));
+    }
+    let (community, _) = path.split_once("/polls/").unwrap();
+
+    for (days, is_due) in [(1, false), (20, true)] {
+        wait_days(server, &mut chair, days);
+        let today = read_list(&chair, community);
+        assert_eq!(list_kinds(&today).contains(&"open_nomination"), is_due, "{today}");
+        assert_eq!(today.to_string().contains("Ready for the next step"), is_due, "{today}");
+    }
+}
+
 stories!(
+    the_polls_card_agrees_with_today_while_the_holidays_are_unknown,
     voting_is_suggested_after_the_spring_festival,
     the_festival_is_named_if_the_groups_deadline_forces_voting_into_it,
     the_festival_is_named_before_nominations_open_in_it,

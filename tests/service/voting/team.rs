@@ -2,7 +2,7 @@
 
 use crate::builders::drafts::election;
 use crate::builders::notices::begun;
-use crate::builders::{Stage, list_kinds, make_key, read_list};
+use crate::builders::{Stage, find_task, list_kinds, make_key, read_list};
 use crate::prelude::*;
 use crate::support::server::secret;
 
@@ -63,6 +63,10 @@ fn tellers_who_have_not_joined_yet_need_not_be_chosen_again(server: &Server) {
 
     assert!(has_task(&poll.chair, &poll.community, "name_team"));
     assert!(!has_task(&poll.chair, &poll.community, "name_tellers"));
+
+    let open = Open::of(server, poll);
+    let today = read_list(&open.poll.chair, &open.poll.community);
+    assert_eq!(find_task(&today, "name_team")["title"]["zh"], "陈志远还没有加入");
 }
 
 fn a_restart_keeps_the_trustees_and_the_place_of_a_member_who_has_not_joined(server: &Server) {

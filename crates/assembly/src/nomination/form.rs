@@ -145,8 +145,9 @@ impl Lack {
             Self::Birth => ["出生年月不对。", "The month of birth is not valid."],
             Self::UnderAge => ["未满十八周岁。", "The nominee must be at least 18."],
             Self::NotOnRoll => [
-                "公示的名册上，这一户没有这个人。",
-                "The published roll does not list this person as an owner of this unit.",
+                "公示的名册上，这一户没有这个人。名册重新导入过的，要先公示新的名册。",
+                "The published roll does not list this person as an owner of this unit. If a newer \
+                 roll does, it must be published first.",
             ],
             Self::Statement(_) => ["这一项要回答“是”或“否”。", "Please answer yes or no."],
             Self::Pledge => ["没有确认承诺书。", "Please confirm the pledge."],

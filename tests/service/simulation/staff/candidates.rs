@@ -126,7 +126,7 @@ impl Run<'_> {
             let person = self.world.recognise(text(&nomination["name"]))?;
             let id = &nomination["id"];
 
-            if let Some(room) = self.world.rooms_of(person).first() {
+            if let Some(room) = self.world.rooms_of(person).first().filter(|_| doubt != "sitting") {
                 let body = json!({ "unit": address(*room), "name": self.world.name(person) });
                 // If the match is refused, the service says to correct the roll first.
                 self.act_on_nomination(Actor::Chair, id, "match", &body)

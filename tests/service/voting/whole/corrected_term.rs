@@ -457,27 +457,25 @@ fn an_enlargement_adds_its_seats_to_a_tied_one(server: &Server) {
     step(chair, &revote, "publish-roll", &json!({ "roll_version": version })).ok(200);
     step(chair, &revote, "open-nomination", &json!({ "override_reason": "名册没有变化" })).ok(200);
     let publish_list = || step(chair, &revote, "publish-candidates", &json!({ "rule": "strokes" }));
-    publish_list().problem(409, "sitting_member");
+    publish_list().problem(409, "nominee_in_doubt");
+    assert_eq!(chair.get(&format!("{revote}/road")).ok(200)["next"]["ready"], false);
+    let today = read_list(chair, &tied.poll.community);
+    assert_eq!(
+        find_task(&today, "candidate_in_doubt")["title"]["zh"],
+        "核对候选人：钱八已经是委员"
+    );
 
-    let reviewers = ["member"; 2].map(|role| chair.add_staff(&tied.poll.community, role));
-    for nomination in
-        chair.get(&format!("{revote}/nominations")).ok(200)["items"].as_array().unwrap()
-    {
+    let nominations = chair.get(&format!("{revote}/nominations")).ok(200);
+    for nomination in nominations["items"].as_array().unwrap() {
         let path = format!("{revote}/nominations/{}", nomination["id"].as_str().unwrap());
-        let look = || chair.request("POST", &format!("{path}/look")).send();
-        if look().ok(200)["seat"] != "sitting" {
-            continue;
-        }
-
-        let act = |person: &Person<'_>, action: &str, body: &Value| {
-            let request = person.request("POST", &format!("{path}/{action}"));
-            request.header("If-Match", &look().etag()).json(body).send().ok(200);
-        };
-        act(chair, "reopen", &json!({}));
-        let rejection =
-            json!({ "verdict": "reject", "reasons": ["local_rule"], "note": "已经当选" });
-        for reviewer in &reviewers {
-            act(reviewer, "reviews", &rejection);
+        let look = chair.request("POST", &format!("{path}/look")).send();
+        let version = look.etag();
+        let request = chair.request("POST", &format!("{path}/remove")).header("If-Match", &version);
+        let answer = request.json(&json!({ "cause": "sitting" })).send();
+        if look.ok(200)["nominee"]["form"]["name"] == "钱八" {
+            answer.ok(200);
+        } else {
+            answer.problem(409, "nominee_not_in_doubt");
         }
     }
     publish_list().ok(200);

@@ -111,14 +111,14 @@ impl From<CandidateDraw> for Lot {
     }
 }
 
-/// An accepted nomination that conflicts with the latest roll.
+/// An accepted nomination that conflicts with the latest roll or the committee.
 #[derive(Serialize, ToSchema)]
 struct DoubtedCandidate {
     /// The nomination's id.
     nomination: String,
     /// The candidate's name.
     name: String,
-    /// Whether the candidate is missing from the roll or is nominated twice.
+    /// Whether the candidate is missing from the roll, is nominated twice or already has a seat.
     doubt: nominations::RollDoubt,
 }
 

@@ -226,7 +226,7 @@ struct NominationDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     seat: Option<nominations::SeatRemark>,
-    /// How this nomination conflicts with the latest roll. Missing if there is no conflict.
+    /// How this nomination conflicts with the latest roll or the committee, if it does.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     doubt: Option<nominations::RollDoubt>,

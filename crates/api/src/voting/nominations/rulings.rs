@@ -40,9 +40,9 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Remove a nominee before the announcement.
 ///
-/// Use this if the nominee has died, is no longer on the roll or is nominated twice. Only the chair
-/// may do this. The nomination becomes `rejected`. A published list shows the removal immediately,
-/// and must be published again. To undo a removal, reopen the review.
+/// Use this if the nominee has died, or their nomination has a `doubt`. Only the chair may do this.
+/// The nomination becomes `rejected`. A published list shows the removal immediately, and must be
+/// published again. To undo a removal, reopen the review.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove",

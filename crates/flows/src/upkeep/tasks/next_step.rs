@@ -97,22 +97,29 @@ fn find_draft_task(facts: &PollFacts<'_>) -> Option<Task> {
     }
 }
 
-/// Whether to offer the next step. If the year's holidays are unknown, the provisional schedule
-/// says when the period is over. A newer roll is dealt with at the announcement itself.
+/// Whether to offer the next step. A newer roll is dealt with at the announcement itself.
 fn is_step_due(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<bool> {
+    let mut blockers = facts.blockers.clone();
+    blockers.retain(|refusal| *refusal != Refusal::NewerRoll);
+    Ok(!facts.is_step_premature() && !is_blocked(ctx, facts.poll, &blockers)?)
+}
+
+/// Whether these blockers prevent the step. If the year's holidays are unknown, the provisional
+/// schedule says when the period is over.
+pub(super) fn is_blocked(ctx: &mut Context<'_>, poll: &Poll, blockers: &[Refusal]) -> Result<bool> {
     let is_undated =
         |refusal: &Refusal| matches!(refusal, Refusal::Course(CourseRefusal::Calendar(_)));
-    let is_passable = |refusal: &Refusal| is_undated(refusal) || *refusal == Refusal::NewerRoll;
-    if facts.is_step_premature() || !facts.blockers.iter().all(is_passable) {
+    if blockers.is_empty() {
         return Ok(false);
     }
-    if !facts.blockers.iter().any(is_undated) {
+    if !blockers.iter().all(is_undated) {
         return Ok(true);
     }
 
-    let stages = polls::plan_calendar(ctx, facts.poll)?.stages;
-    let stage = stages.into_iter().find(|stage| stage.phase == facts.poll.phase());
-    Ok(stage.and_then(|stage| stage.until).is_none_or(|until| until < facts.today))
+    let today = polls::local_day(poll, ctx.now)?;
+    let stages = polls::plan_calendar(ctx, poll)?.stages;
+    let stage = stages.into_iter().find(|stage| stage.phase == poll.phase());
+    Ok(stage.and_then(|stage| stage.until).is_some_and(|until| today <= until))
 }
 
 fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {

@@ -147,7 +147,7 @@ fn list_newcomer_tasks(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Vec<Task>> {
-    if rulings::find_count_under_review(ctx, poll)?.is_none() {
+    if !rulings::is_recount_running(ctx, poll)? {
         return Ok(Vec::new());
     }
 

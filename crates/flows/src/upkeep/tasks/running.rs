@@ -21,8 +21,9 @@ use crate::upkeep::tasks::backlogs::PollBacklogs;
 use crate::upkeep::tasks::days::{describe_holiday, fill_day};
 use crate::upkeep::tasks::petitions::PetitionPlan;
 use crate::upkeep::tasks::polls::find_last_day;
-use crate::upkeep::tasks::repeats;
+use crate::upkeep::tasks::{next_step, repeats};
 use crate::voting::convening::polls::{self, Poll};
+use crate::voting::guidance::obligations::UpcomingStep;
 use crate::voting::guidance::timeline::VotingProgress;
 use crate::{CommunityAccess, Context, Permission, Result};
 
@@ -162,8 +163,7 @@ pub(super) fn describe_poll(
     let awaits_notice =
         matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
             && counted.obligations.awaits_notice(phase);
-    let is_blocked =
-        counted.obligations.next.as_ref().is_some_and(|next| !next.list_blockers().is_empty());
+    let blockers = counted.obligations.next.as_ref().map_or_default(UpcomingStep::list_blockers);
     let has_lapsed = poll.has_lapsed(ctx.now);
     let awaits_count = poll.find_missed_start(ctx)?.is_some();
     let note = match day {
@@ -212,8 +212,8 @@ pub(super) fn describe_poll(
                 [zh + &more_zh, en + &more_en]
             })
         }
-        None if is_blocked
-            && matches!(phase, Phase::RollPublished | Phase::CandidatesPublished) =>
+        None if matches!(phase, Phase::RollPublished | Phase::CandidatesPublished)
+            && next_step::is_blocked(ctx, poll, &blockers)? =>
         {
             ["还不能进行下一步", "The next step is not possible yet"].map(str::to_owned)
         }

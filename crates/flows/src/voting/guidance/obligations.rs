@@ -71,7 +71,7 @@ impl Obligations {
         for notice in self.notices.iter().filter(|notice| !notice.is_posted()) {
             let is_superseded = match notice.kind {
                 Kind::Candidates => nominations::is_list_outdated(ctx, poll)?,
-                Kind::Result => rulings::find_count_under_review(ctx, poll)?.is_some(),
+                Kind::Result => rulings::is_recount_running(ctx, poll)?,
                 _ => false,
             };
             if is_superseded {

@@ -62,7 +62,7 @@ pub fn may_see_paper_totals(
     }
 
     // Whoever takes part in a recount has to check and sign its sheet.
-    Ok(rulings::find_count_under_review(ctx, poll)?.is_some()
+    Ok(rulings::is_recount_running(ctx, poll)?
         && paper_count::find_own_step(ctx, access, poll)?.is_some())
 }
 

@@ -155,7 +155,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("nominations_publish", &[STEP], &[
         "nothing_to_elect", "nominations_open", "nominations_undecided", "no_candidates",
         "same_as_published", "draw_missing", "order_in_doubt", "order_wrong", "package_unsound",
-        "sitting_member", "candidate_in_group", "nominee_in_doubt",
+        "candidate_in_group", "nominee_in_doubt",
     ]),
     ("public_published", &[], &["candidates_taken_down"]),
 

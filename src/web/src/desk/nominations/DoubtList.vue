@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Names the candidates who no longer match the roll, and links to their nominations. */
+/** Names the candidates who cannot go on the ballot, and links to their nominations. */
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { COLON } from '../words.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Explains why a nomination no longer matches the roll, and lets the chair resolve it. */
+/** Explains why a nomination cannot go on the ballot, and lets the chair resolve it. */
 import { reactive, ref } from 'vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
@@ -53,6 +53,7 @@ function finishRemoving(): void {
   <section class="panel warn">
     <h3>{{ t(DOUBTS[doubt]) }}</h3>
     <p v-if="doubt === 'not_on_roll'">{{ t(TEXTS.askNominee) }}</p>
+    <p v-if="doubt === 'sitting'">{{ t(TEXTS.askNamesake) }}</p>
     <div v-if="isChair">
       <button v-if="doubt === 'not_on_roll'" type="button" class="button" @click="isMatching = true">
         {{ t(TEXTS.stillOwner) }}

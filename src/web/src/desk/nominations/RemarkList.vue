@@ -28,7 +28,7 @@ const remarks = computed<string[]>(() => {
     ...(formWarning ? [t(formWarning)] : []),
     ...(isWithdrawing ? [t(TEXTS.withdrawalWaits)] : []),
     ...(details.has_other_submission ? [t(TEXTS.otherSubmission)] : []),
-    ...(seat ? [t(SEAT_REMARKS[seat])] : []),
+    ...(seat && seat !== (details.doubt ?? nominee.removal) ? [t(SEAT_REMARKS[seat])] : []),
     ...(offices.length > 0 ? [t(TEXTS.holds) + formatRoles(offices)] : []),
     ...(namesakeRoles.length > 0 ? [t(TEXTS.sameName) + formatRoles(namesakeRoles)] : []),
     ...admissions.map((name) => t(TEXTS.saysYes) + t(STATEMENTS[name])),

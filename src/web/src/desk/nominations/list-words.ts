@@ -40,7 +40,7 @@ export const TEXTS = {
   preview: bilingual('预览名单', 'Preview the list'),
   allReviewed: bilingual('报名都已审完', 'All nominations are reviewed'),
   afterDeadline: bilingual('报名截止后再公布', 'Publish after the deadline'),
-  doubtsFirst: bilingual('有人和名册对不上，核对完才能公布', 'Resolve the roll mismatches before publishing'),
+  doubtsFirst: bilingual('有人的资格要核对，核对完才能公布', 'Check the candidates in doubt before publishing'),
   checks: bilingual('公布前检查', 'Checks'),
   seeForms: bilingual('去看', 'View'),
   afterwards: bilingual('公布以后', 'After you publish'),

@@ -1,16 +1,18 @@
-/** Texts about nominees who have died or no longer match the roll. */
+/** Texts about nominees who have died or can no longer stand. */
 import { withTitles } from '../../base/titles.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 
 export const DOUBTS = {
   not_on_roll: bilingual('最新的名册上找不到这个人', 'Not on the latest roll'),
   duplicate: bilingual('同一个人报了两次名', 'Nominated twice'),
+  sitting: bilingual('这个人已经是委员', 'Already a member'),
 } satisfies Record<string, Bilingual>;
 
 export const REMOVAL_ACTIONS = {
   died: bilingual('登记去世', 'Record a death'),
   not_on_roll: bilingual('已不是业主，取消报名', 'Remove as no longer an owner'),
   duplicate: bilingual('取消这份重复的报名', 'Remove this duplicate'),
+  sitting: bilingual('已是委员，取消报名', 'Remove as already a member'),
 } satisfies Record<string, Bilingual>;
 
 export const TEXTS = {
@@ -18,6 +20,10 @@ export const TEXTS = {
   askNominee: bilingual(
     '可能是卖了房，也可能是名册改了写法。请先向本人问清楚。',
     'The nominee may have sold the flat, or the roll may now list them differently. Ask them first.',
+  ),
+  askNamesake: bilingual(
+    '只是同名的，请在“业委会”里给那位委员填上房号。',
+    'If this is a different person with the same name, enter the member’s flat under “Committee”.',
   ),
   chairOnly: withTitles(({ chair }) => bilingual(`请${chair.zh}来处理。`, `Ask the ${chair.en} to resolve this.`)),
   stillOwner: bilingual('还是业主', 'Still an owner'),

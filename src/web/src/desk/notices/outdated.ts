@@ -12,7 +12,7 @@ export interface Detour {
 const CANDIDATE_LIST_PROBLEMS: Readonly<Record<string, Detour>> = {
   nominee_in_doubt: {
     reason: bilingual(
-      '有候选人和名册对不上，《候选人公示》先不要贴。',
+      '有候选人的资格要核对，《候选人公示》先不要贴。',
       'A candidate’s eligibility is in doubt. Do not post the list yet.',
     ),
     action: bilingual('先核对候选人', 'Check the candidates first'),

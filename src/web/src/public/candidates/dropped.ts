@@ -6,6 +6,7 @@ export const REMOVALS = {
   died: bilingual('已登记去世，报名取消。', 'Recorded as deceased, so the nomination was removed.'),
   not_on_roll: bilingual('已不在业主名册上，报名取消。', 'No longer on the roll, so the nomination was removed.'),
   duplicate: bilingual('重复报名，以另一份为准。', 'Nominated twice. The other nomination remains valid.'),
+  sitting: bilingual('已经是委员，不再参加这次选举。', 'Already a member, so the nomination was removed.'),
 } satisfies Record<string, Bilingual>;
 
 export function describeDropped({ standing, removal }: Schema<'DroppedCandidate'>): Bilingual {

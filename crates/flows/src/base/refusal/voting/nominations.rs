@@ -19,22 +19,22 @@ refusal_table! {
             "The candidates have changed since they were published: finish the reviews and publish them again"
         ]
     ),
-    /// The newest roll does not confirm that the nominee is eligible.
+    /// The newest roll or the committee contradicts a nomination.
     NomineeInDoubt => (
         409,
         "nominee_in_doubt",
         [
-            "有报名人和最新的名册对不上，请先在“候选人”里核对",
-            "A nominee does not match the latest roll. Resolve this under “Candidates” first"
+            "有报名人的资格要核对，请先到“候选人”里处理",
+            "A nominee's eligibility is in doubt. Resolve this under “Candidates” first"
         ]
     ),
-    /// The chair tried to resolve a roll mismatch for a nominee who has none.
+    /// The chair tried to resolve a doubt that the nomination does not have.
     NomineeNotInDoubt => (
         409,
         "nominee_not_in_doubt",
         [
-            "按最新的名册，这份报名没有这个问题。请刷新页面；房子已经卖了的，请先更正名册",
-            "The latest roll does not show this problem for the nominee. Reload the page, or \
+            "这份报名没有这个问题。请刷新页面；房子已经卖了的，请先更正名册",
+            "The nomination does not have this problem. Reload the page, or \
              correct the roll first if the flat was sold"
         ]
     ),

@@ -22,6 +22,7 @@ use yepiao_store::voting::nomination::{self, NominationStatus};
 use yepiao_store::voting::poll;
 
 use crate::owners::rolls::{self, holders, lookup};
+use crate::voting::convening::nominations::offices::{RollPerson, is_sitting};
 use crate::voting::convening::nominations::publish::{list_struck_ids, published_ids};
 use crate::voting::convening::nominations::{
     Content, Row, StoredNomination, address_for_form, load_all,
@@ -30,12 +31,14 @@ use crate::voting::convening::polls::Poll;
 use crate::{Context, Error, Explanation, Refusal, Result};
 
 text_enum! {
-    /// Why the roll no longer supports a nomination.
+    /// Why a nomination can no longer go on the ballot.
     pub enum RollDoubt {
         /// The nominee cannot be found on the newest roll.
         NotOnRoll,
         /// A later accepted nomination has turned out to be for the same person.
         Duplicate,
+        /// The nominee of a by-election or re-vote has taken a seat since being accepted.
+        Sitting,
     }
 }
 
@@ -48,6 +51,7 @@ impl RollDoubt {
             Self::Duplicate => {
                 [format!("{name}报了两次名"), format!("“{name}” is nominated twice")]
             }
+            Self::Sitting => [format!("{name}已经是委员"), format!("“{name}” is already a member")],
         }
     }
 }
@@ -238,8 +242,8 @@ pub struct DoubtedCandidate {
     pub doubt: RollDoubt,
 }
 
-/// Lists the accepted nominations that the newest roll does not support, oldest first. Candidates
-/// who were struck off are left out.
+/// Lists the accepted nominations that the newest roll or the committee contradicts, oldest first.
+/// Candidates who were struck off are left out.
 pub(crate) fn list_doubts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<DoubtedCandidate>> {
     if poll.election().is_none() || poll.phase() < Phase::Nominating || poll.has_ended() {
         return Ok(Vec::new());
@@ -256,12 +260,15 @@ pub(crate) fn list_doubts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Doub
     let mut doubts = Vec::new();
     for stored in candidates.iter().rev() {
         let traced = trace(ctx, &poll.row.community_id, stored)?;
+        let nominee = RollPerson::of_nomination(&traced.row.holder, &traced.content);
         let doubt = if traced.holding.is_in_doubt {
             RollDoubt::NotOnRoll
-        } else if seen_holders.insert(traced.row.holder.clone()) {
-            continue;
-        } else {
+        } else if !seen_holders.insert(traced.row.holder.clone()) {
             RollDoubt::Duplicate
+        } else if poll.phase() < Phase::Announced && is_sitting(ctx, poll, &nominee)? {
+            RollDoubt::Sitting
+        } else {
+            continue;
         };
         let name = traced.name().to_owned();
         doubts.push(DoubtedCandidate { nomination: traced.row.id, name, doubt });

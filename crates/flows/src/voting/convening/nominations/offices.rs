@@ -19,7 +19,7 @@ use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::roles::{Role, roles_barring_candidacy};
 use crate::voting::convening::nominations::{Content, StoredNomination, load_all};
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Refusal, Result, StorageLocation};
+use crate::{Context, Result, StorageLocation};
 
 /// Maximum number of memberships to read. No community has this many.
 const MAX_STAFF: i64 = 1000;
@@ -175,14 +175,12 @@ pub(super) fn find_seat_remark(
     let matching_members: Vec<&Member> =
         term.members.iter().filter(|member| nominee.is_member(ctx, community, member)).collect();
     if matching_members.iter().any(|member| member.standing() == Standing::Sitting) {
-        let fills_vacancies =
-            poll.election().is_some_and(|election| election.scope == Scope::Vacancies);
-
         // Until a renewal is final, its re-vote is open to members of the outgoing committee.
         let is_for_this_term =
             poll.revote_of().is_none_or(|tied_poll| term.seating().find_tie(tied_poll).is_some());
-        return Ok((fills_vacancies && is_for_this_term && !poll.has_ended())
-            .then_some(SeatRemark::Sitting));
+        let (_, today) = committee::load_law_and_today(ctx, community)?;
+        let is_current = is_for_this_term && !term.has_ended(today) && !poll.has_ended();
+        return Ok((fills_vacancies(poll) && is_current).then_some(SeatRemark::Sitting));
     }
 
     let mut own_events = term
@@ -197,16 +195,12 @@ pub(super) fn find_seat_remark(
     }))
 }
 
-/// Refuses a sitting member as a candidate of a by-election. If they won, the seat would stay
-/// empty.
-pub(super) fn check_not_sitting(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    nominee: &RollPerson,
-) -> Result<()> {
-    if find_seat_remark(ctx, poll, nominee)? == Some(SeatRemark::Sitting) {
-        Err(Refusal::SittingMember.into())
-    } else {
-        Ok(())
-    }
+/// Whether the nominee of a by-election or re-vote already has a seat. If they won, the seat would
+/// stay empty.
+pub(super) fn is_sitting(ctx: &mut Context<'_>, poll: &Poll, nominee: &RollPerson) -> Result<bool> {
+    Ok(fills_vacancies(poll) && find_seat_remark(ctx, poll, nominee)? == Some(SeatRemark::Sitting))
+}
+
+fn fills_vacancies(poll: &Poll) -> bool {
+    poll.election().is_some_and(|election| election.scope == Scope::Vacancies)
 }

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 
 use crate::base::files::{self, Kind, Owner};
 use crate::base::{column, fields};
-use crate::voting::convening::nominations::offices::{check_not_sitting, find_staff};
+use crate::voting::convening::nominations::offices::find_staff;
 use crate::voting::convening::nominations::order::{
     AcceptedCandidate, accepted_candidates, order_by_draw, order_by_strokes,
 };
@@ -135,7 +135,6 @@ pub fn publish(
     check_candidates(ctx, poll)?;
     let (accepted, undecided) = accepted_candidates(ctx, poll)?;
     for entry in &accepted {
-        check_not_sitting(ctx, poll, &entry.person)?;
         for member in find_staff(ctx, access.community(), std::slice::from_ref(&entry.person))? {
             may_stand(&member.offices).map_err(Refusal::Stands)?;
         }

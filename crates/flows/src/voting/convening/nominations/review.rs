@@ -29,7 +29,7 @@ use crate::voting::convening::nominations::duplicates::{
 use crate::voting::convening::nominations::eligibility::{RollDoubt, find_doubt, trace};
 use crate::voting::convening::nominations::entry::{lock, lock_nomination_or_form};
 use crate::voting::convening::nominations::offices::{
-    RollPerson, SeatRemark, check_not_sitting, find_seat_remark, find_staff,
+    RollPerson, SeatRemark, find_seat_remark, find_staff, is_sitting,
 };
 use crate::voting::convening::nominations::{
     Content, StoredNomination, convert_refusal, load, load_all,
@@ -321,8 +321,9 @@ pub fn review(
         note: clean_text(note),
     };
 
-    if accepts {
-        check_not_sitting(ctx, &poll, &RollPerson::of_nomination(&stored.row.holder, &content))?;
+    let nominee = RollPerson::of_nomination(&stored.row.holder, &content);
+    if accepts && is_sitting(ctx, &poll, &nominee)? {
+        return Err(Refusal::SittingMember.into());
     }
     let earlier_reviews = content.nomination.reviews().to_vec();
     // The list of nominees can be empty, because `lock_nomination_or_form` has refused them.

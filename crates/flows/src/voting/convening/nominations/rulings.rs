@@ -1,8 +1,8 @@
-//! The chair's rulings on a nominee who has died or whom the roll no longer supports.
+//! The chair's rulings on a nominee who has died or can no longer stand.
 //!
 //! Rejecting a nominee normally takes two reviewers, so these powers are narrow. Except for a
-//! death, each ruling must agree with the roll. A removal is reported to the nominee, and either
-//! they or any reviewer can send the nomination back to review.
+//! death, each ruling must agree with the roll or the committee. A removal is reported to the
+//! nominee, and either they or any reviewer can send the nomination back to review.
 
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::term::ownership::{Holding, OwnedUnit, Ownership};
@@ -25,7 +25,7 @@ use crate::{CommunityAccess, Context, Refusal, Result};
 
 text_enum! {
     /// Why the chair removed a nominee before the announcement.
-    pub enum RemovalCause { Died, NotOnRoll, Duplicate }
+    pub enum RemovalCause { Died, NotOnRoll, Duplicate, Sitting }
 }
 
 /// Removes a nominee before the announcement. The nomination then counts as rejected.
@@ -48,6 +48,7 @@ pub fn remove_nominee(
         RemovalCause::Died => true,
         RemovalCause::NotOnRoll => doubt == Some(RollDoubt::NotOnRoll),
         RemovalCause::Duplicate => doubt == Some(RollDoubt::Duplicate),
+        RemovalCause::Sitting => doubt == Some(RollDoubt::Sitting),
     };
     if !is_justified {
         return Err(Refusal::NomineeNotInDoubt.into());

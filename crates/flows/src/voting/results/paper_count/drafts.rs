@@ -88,7 +88,7 @@ pub fn open(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &LockedPoll) 
         own.method.or_else(|| colleagues.iter().rev().find_map(|memo| memo.content.method));
     let method = match submitted.or(chosen) {
         Some(method) => method,
-        None if rulings::find_count_under_review(ctx, poll)?.is_some() => CountMethod::Independent,
+        None if rulings::is_recount_running(ctx, poll)? => CountMethod::Independent,
         None => CountMethod::ReadAloud,
     };
 

@@ -26,7 +26,7 @@ pub fn authorize_counting(
     poll: &PollId,
 ) -> Result<CommunityAccess> {
     let is_recount = match poll::by_id(ctx.conn, poll)? {
-        Some(row) => rulings::find_count_under_review(ctx, &Poll::from_row(row)?)?.is_some(),
+        Some(row) => rulings::is_recount_running(ctx, &Poll::from_row(row)?)?,
         None => false,
     };
     let permission = if is_recount { Permission::Rule } else { Permission::HandlePapers };
@@ -39,7 +39,7 @@ pub(super) fn check_counter(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Person> {
-    if rulings::find_count_under_review(ctx, poll)?.is_some() {
+    if rulings::is_recount_running(ctx, poll)? {
         return rulings::check_may_recount(ctx, poll, &access.caller().account);
     }
 

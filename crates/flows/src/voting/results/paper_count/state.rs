@@ -94,7 +94,7 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
         reasons,
         set_aside: list_set_aside(ctx, id, &rows)?,
         round,
-        is_recount: rulings::find_count_under_review(ctx, poll)?.is_some(),
+        is_recount: rulings::is_recount_running(ctx, poll)?,
         tellers: tallies.iter().map(to_teller).collect::<Result<_>>()?,
         method: find_method(&tallies),
         differences: column::from_json("paper_counts.differences", differences)?,

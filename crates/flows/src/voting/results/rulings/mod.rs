@@ -203,6 +203,10 @@ pub(crate) fn find_count_under_review(ctx: &mut Context<'_>, poll: &Poll) -> Res
     Ok(recount.and_then(|ruling| ruling.first_count))
 }
 
+pub(crate) fn is_recount_running(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(find_count_under_review(ctx, poll)?.is_some())
+}
+
 /// Lists the rulings that began a recount and still apply, each with the count that it replaces.
 pub(crate) fn list_recounts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Ruling, Count)>> {
     let rulings = list(ctx, poll)?.into_iter();
