@@ -228,3 +228,15 @@ fn the_example_for_contributors_is_a_real_test() {
     let (_, example) = include_str!("../service/voting/example.rs").split_once("\n\n").unwrap();
     assert!(include_str!("../../.github/CONTRIBUTING.md").contains(example));
 }
+
+#[test]
+fn the_mirrors_are_the_same_in_both_languages() {
+    let (_, english) =
+        include_str!("../../docs/operate/install.md").split_once("\n## Mirrors\n").unwrap();
+    let blocks: Vec<&str> = english.split("```").skip(1).step_by(2).collect();
+
+    assert!(!blocks.is_empty(), "the mirrors were not found");
+    for block in blocks {
+        assert!(include_str!("../../docs/manual/operator.md").contains(block), "{block}");
+    }
+}
