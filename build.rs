@@ -36,26 +36,8 @@ const SOURCES: [&str; 17] = [
 ];
 /// The user manual, which is built into the web app. It is read in place rather than copied.
 const MANUAL: &str = "docs/manual";
-/// The expected output of `npm run build`.
-const BUILT: [&str; 17] = [
-    "api-docs.html",
-    "assets",
-    "ballot.d.mts",
-    "ballot.mjs",
-    "desk.html",
-    "doors-worker.js",
-    "doors.html",
-    "estate.html",
-    "help.html",
-    "public.html",
-    "start.html",
-    "trustee.html",
-    "verify.html",
-    "vote.html",
-    "yepiao-credentials.html",
-    "yepiao-trustee.html",
-    "yepiao-verify.html",
-];
+/// The compressed copy of the web app in `dist`, which `npm run build` writes last.
+const EMBEDDED: &str = "embedded";
 /// These options make npm prefer its cache and fail quickly when offline. Install scripts are
 /// disabled, because none of our dependencies needs one.
 const INSTALL: [&str; 8] = [
@@ -99,11 +81,12 @@ fn main() {
     let done = pages(&out).and_then(|folder| {
         // The build must fail if the folder is missing at compile time.
         let optional = folder == out.join(NONE);
-        let folder = folder.to_str().ok_or("the path of the pages is not UTF-8")?;
         // Tests compare what the program serves with the files in this folder.
-        println!("cargo::rustc-env=YEPIAO_BUILT_PAGES={folder}");
+        println!("cargo::rustc-env=YEPIAO_BUILT_PAGES={}", folder.display());
 
         // Generate the code, because the derive macro only accepts a literal path.
+        let folder = folder.join(EMBEDDED);
+        let folder = folder.to_str().ok_or("the path of the pages is not UTF-8")?;
         let code = format!(
             "#[derive(RustEmbed)]\n#[folder = {folder:?}]\n#[allow_missing = {optional}]\nstruct Built;\n"
         );
@@ -157,11 +140,10 @@ fn pages(out: &Path) -> Result<PathBuf, String> {
         Some(folder) => {
             let folder = package.join(folder);
             println!("cargo::rerun-if-changed={}", folder.display());
-            match BUILT.iter().find(|name| !folder.join(name).exists()) {
-                Some(lacking) => {
-                    Err(format!("YEPIAO_PAGES: {} has no {lacking}", folder.display()))
-                }
-                None => Ok(folder),
+            if folder.join(EMBEDDED).exists() {
+                Ok(folder)
+            } else {
+                Err(format!("YEPIAO_PAGES: {} has no folder `{EMBEDDED}`", folder.display()))
             }
         }
         None => build(&package, &out.join("web")),

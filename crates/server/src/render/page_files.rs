@@ -3,15 +3,18 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 use std::fmt;
+use std::io::Read as _;
+use std::sync::OnceLock;
 
 use actix_web::web::Bytes;
+use flate2::read::GzDecoder;
 use yepiao_crypto::hash::Digest;
 
 use crate::render::site::Site;
 use crate::render::static_file::StaticFile;
 
 /// The built web app. The root crate embeds it and passes it in, so that changing a page does not
-/// recompile this crate.
+/// recompile this crate. Text files are stored as `NAME.gz`, and some also as `NAME.br`.
 #[derive(Debug, Clone, Copy)]
 pub struct BuiltPages {
     /// Lists the names of all files.
@@ -81,12 +84,23 @@ const VERSIONED_PAGES: [&str; 2] = ["verify.html", VERIFIER_PAGE];
 /// recompile the library on every commit.
 const VERSION_MARKER: &str = r#"name="generator" content="yepiao"#;
 
-/// The content of a file. Embedded content is not copied.
-fn read_asset(source: BuiltPages, name: &str) -> Option<Bytes> {
+/// A file as it is embedded, without copying it.
+fn read_embedded(source: BuiltPages, name: &str) -> Option<Bytes> {
     Some(match (source.read)(name)? {
         Cow::Borrowed(bytes) => bytes.into(),
         Cow::Owned(bytes) => bytes.into(),
     })
+}
+
+/// The uncompressed content of a file.
+fn read_asset(source: BuiltPages, name: &str) -> Option<Bytes> {
+    let Some(gzipped) = read_embedded(source, &format!("{name}.gz")) else {
+        return read_embedded(source, name);
+    };
+
+    let mut content = Vec::new();
+    GzDecoder::new(&*gzipped).read_to_end(&mut content).ok()?;
+    Some(content.into())
 }
 
 /// The content of a page, with `version` in it if the page shows one.
@@ -100,6 +114,11 @@ fn read_page(source: BuiltPages, name: &str, version: &str) -> Option<Bytes> {
             .replacen(VERSION_MARKER, &format!("{VERSION_MARKER} {version}"), 1)
             .into(),
     )
+}
+
+fn add_footer(page: &[u8], footer: &str) -> Option<Bytes> {
+    let (body, end) = std::str::from_utf8(page).ok()?.rsplit_once("</body>")?;
+    Some(format!("{body}{footer}</body>{end}").into())
 }
 
 pub struct PageFiles {
@@ -116,17 +135,21 @@ impl fmt::Debug for PageFiles {
 impl PageFiles {
     /// Loads the files that are embedded in the binary.
     pub fn load(source: BuiltPages, site: &Site, version: &str) -> Self {
-        let read = |name: Cow<'static, str>| {
-            let content = read_asset(source, &name)?;
-            let brotli = read_asset(source, &format!("{name}.br"));
-            Some((
-                name.clone().into_owned(),
-                StaticFile { brotli, ..StaticFile::new(&name, content) },
-            ))
-        };
-        let names = (source.list)().into_iter().filter(|name| !name.ends_with(".br"));
+        let mut files = HashMap::new();
+        for embedded in (source.list)().iter().filter(|name| !name.ends_with(".br")) {
+            let name = embedded.trim_end_matches(".gz").to_owned();
+            let file = StaticFile {
+                gzip: OnceLock::from(read_embedded(source, &format!("{name}.gz"))),
+                brotli: read_embedded(source, &format!("{name}.br")),
+                ..StaticFile::lazy(&name, {
+                    let name = name.clone();
+                    move || read_asset(source, &name).unwrap_or_default()
+                })
+            };
+            files.insert(name, file);
+        }
 
-        let mut pages = Self { source, files: names.filter_map(read).collect() };
+        let mut pages = Self { source, files };
         pages.fill_in(site, version);
         pages
     }
@@ -134,17 +157,16 @@ impl PageFiles {
     /// Inserts the version and the site's footer into the pages. Offline pages get no footer,
     /// because people compare their digests, which must be the same on every installation.
     pub(crate) fn fill_in(&mut self, site: &Site, version: &str) {
+        let source = self.source;
         for (name, file) in self.files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
-            let Some(built) = read_page(self.source, name, version) else { continue };
-            if OFFLINE_PAGES.contains(&name.as_str()) {
-                *file = StaticFile::new(name, built);
-            } else if let Some((body, end)) = String::from_utf8_lossy(&built).rsplit_once("</body>")
-            {
-                *file = StaticFile::new(
-                    name,
-                    format!("{body}{}</body>{end}", site.render_footers(help_path(name))),
-                );
-            }
+            let is_offline = OFFLINE_PAGES.contains(&name.as_str());
+            let footer = (!is_offline).then(|| site.render_footers(help_path(name)));
+            let (page, version) = (name.clone(), version.to_owned());
+
+            *file = StaticFile::lazy(name, move || {
+                let built = read_page(source, &page, &version).unwrap_or_default();
+                footer.and_then(|footer| add_footer(&built, &footer)).unwrap_or(built)
+            });
         }
     }
 

@@ -1,7 +1,7 @@
 //! Sends a file that never changes, with compression and an ETag.
 
 use std::io::Write as _;
-use std::sync::OnceLock;
+use std::sync::{LazyLock, OnceLock};
 
 use actix_web::http::header;
 use actix_web::web::Bytes;
@@ -12,15 +12,13 @@ use yepiao_crypto::hash::Digest;
 
 use crate::http::headers;
 
-/// A file ready to be sent.
+/// A file to send. Its forms are computed on first use, because unpacking and hashing all pages would
+/// slow down every command that opens the service.
 pub(super) struct StaticFile {
     pub(super) media_type: &'static str,
-    /// Computed on first use, because hashing all pages would slow down every command that opens
-    /// the service.
     pub(super) digest: OnceLock<Digest>,
-    pub(super) uncompressed: Bytes,
-    /// The gzip-compressed content, if it is smaller than the original. Computed on the first
-    /// request, to keep startup fast.
+    pub(super) uncompressed: LazyLock<Bytes, Box<dyn FnOnce() -> Bytes + Send>>,
+    /// The gzip-compressed content, if it is smaller than the original.
     pub(super) gzip: OnceLock<Option<Bytes>>,
     /// The Brotli content, if the frontend build produced it.
     pub(super) brotli: Option<Bytes>,
@@ -28,10 +26,15 @@ pub(super) struct StaticFile {
 
 impl StaticFile {
     pub(super) fn new(name: &str, content: impl Into<Bytes>) -> Self {
+        let content = content.into();
+        Self::lazy(name, || content)
+    }
+
+    pub(super) fn lazy(name: &str, read: impl FnOnce() -> Bytes + Send + 'static) -> Self {
         Self {
             media_type: media_type(name),
             digest: OnceLock::new(),
-            uncompressed: content.into(),
+            uncompressed: LazyLock::new(Box::new(read)),
             gzip: OnceLock::new(),
             brotli: None,
         }
@@ -124,6 +127,6 @@ pub(super) fn serve_file(
         Some(gzipped) => {
             response.insert_header((header::CONTENT_ENCODING, "gzip")).body(gzipped.clone())
         }
-        None => response.body(file.uncompressed.clone()),
+        None => response.body(Bytes::clone(&file.uncompressed)),
     }
 }
