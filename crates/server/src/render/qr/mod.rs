@@ -1,11 +1,14 @@
 //! Renders the links on slips as QR codes (ISO/IEC 18004, level M). SVG is used for printing. PNG
 //! is for people who design slips in another program.
 
+mod mask;
+
 use std::fmt::Write as _;
 
 use image::codecs::png::PngEncoder;
 use image::{ExtendedColorType, ImageEncoder as _};
-use qrcode::{Color, EcLevel, QrCode};
+use qrcode::canvas::Canvas;
+use qrcode::{Color, EcLevel, bits, ec};
 use zeroize::Zeroizing;
 
 /// Width of the quiet zone in modules, as ISO/IEC 18004 requires.
@@ -14,10 +17,19 @@ const QUIET_ZONE: usize = 4;
 const PIXELS_PER_MODULE: usize = 8;
 
 /// Encodes a text as a QR code. Returns the width and the modules, or `None` if the text is too
-/// long.
+/// long. Any text of up to 1,125 bytes fits.
 fn encode(text: &str) -> Option<(usize, Vec<Color>)> {
-    let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
-    Some((code.width(), code.to_colors()))
+    let bits = bits::encode_auto(text.as_bytes(), EcLevel::M).ok()?;
+    let version = bits.version();
+    let (data, correction) =
+        ec::construct_codewords(&bits.into_bytes(), version, EcLevel::M).ok()?;
+
+    let mut canvas = Canvas::new(version, EcLevel::M);
+    canvas.draw_all_functional_patterns();
+    canvas.draw_data(&data, &correction);
+
+    let width = usize::try_from(version.width()).ok()?;
+    Some((width, mask::apply_best(&canvas, width)?))
 }
 
 /// The QR code as SVG, 34 mm wide with its quiet zone; `None` if the text is too long.
@@ -85,6 +97,16 @@ mod tests {
 
     const TEXT: &str =
         "https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8gP-ZhGg1C.ABCD1234";
+
+    #[test]
+    fn the_code_has_the_mask_that_the_qrcode_crate_chooses() {
+        let links = (0..300).map(|number| format!("{}{number}", &TEXT[..number % TEXT.len()]));
+        for text in links.chain(["a".repeat(1125)]) {
+            let code = qrcode::QrCode::with_error_correction_level(&text, EcLevel::M).unwrap();
+            assert!(encode(&text) == Some((code.width(), code.to_colors())), "{text}");
+        }
+        assert!(encode(&"a".repeat(1126)).is_none());
+    }
 
     #[test]
     fn the_svg_contains_the_quiet_zone_and_every_dark_module() {
