@@ -1,6 +1,6 @@
 /** Tests a community's status and link in the subdistrict office's overview. */
 import { expect, it } from 'vitest';
-import { describeStatus, type CommunityRow } from '../src/desk/street/status.ts';
+import { describeStatus, findHiddenBlocker, type CommunityRow } from '../src/desk/street/status.ts';
 import { createTask } from './community-task.ts';
 
 const POLL = {
@@ -40,6 +40,15 @@ it('links to the poll that needs attention, even if the row shows another', () =
   const late = describeRow({ tasks: [createTask('term_proposals'), filing, objections] });
   expect([late.tag.zh, late.line?.to]).toEqual(['已逾期 3 天', '/c/c1/p/old/filing']);
   expect(describeRow({ tasks: [objections] })).toMatchObject({ tone: 'warn', line: { to: '/c/c1/p/old/objections' } });
+});
+
+it('names what holds up a vote beside the overdue task of the office itself', () => {
+  const blocker = createTask('lock_opening', { mine: false, urgency: 'blocking' });
+  const own = createTask('answer_petition', { mine: true, urgency: 'overdue' });
+  const findKind = (row: CommunityRow) => findHiddenBlocker(row, describeStatus(row))?.task.kind;
+
+  expect(findKind({ ...ROW, tasks: [blocker, own] })).toBe('lock_opening');
+  expect(findKind({ ...ROW, tasks: [blocker] })).toBeUndefined();
 });
 
 it('reports a quorum only when both the voter count and the floor area reach two thirds', () => {

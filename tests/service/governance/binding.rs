@@ -340,6 +340,17 @@ fn a_sitting_member_cannot_win_a_vacant_seat(server: &Server) {
         ["sitting", "recalled", "sold_flat"]
     );
 
+    assert_eq!(read_nomination(&election, &nominees[0])["doubt"], "sitting");
+    let name = read_nomination(&election, &nominees[0])["nominee"]["form"]["name"].take();
+    let on_paper = json!({
+        "unit": unit("102"),
+        "name": name,
+        "origin": { "type": "self_nominated" },
+        "form": form()
+    });
+    let nominations = format!("{}/nominations", election.path());
+    election.chair.post(&nominations, &on_paper).problem(409, "sitting_member");
+
     let reviewer = &election.members[0];
     election
         .does(reviewer, &nominees[0], "reviews", &json!({ "verdict": "accept" }))

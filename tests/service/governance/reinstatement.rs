@@ -42,6 +42,20 @@ fn follow_task(community: &TermCommunity<'_>, chair: &Person<'_>) -> Value {
     current(chair, &community.id)
 }
 
+fn the_preview_of_a_correction_names_the_member_who_would_lose_the_flat(server: &Server) {
+    let (community, chair) = set_up(server);
+    let units = format!("{}/roll/units", community.path);
+    let unit = chair.get(&format!("{units}?q=102")).ok(200)["items"][0]["id"].take();
+    let preview = |owners: Value| {
+        let path = format!("{units}/{}/preview", unit.as_str().unwrap());
+        let body = json!({ "owners": owners, "reason": "核对产权证" });
+        chair.post(&path, &body).ok(200)["affected_members"].take()
+    };
+
+    assert_eq!(preview(json!([{ "name": "吴兰" }])), json!(["李四"]));
+    assert_eq!(preview(json!([{ "name": "吴兰" }, { "name": "李四" }])), Value::Null);
+}
+
 fn correcting_the_roll_reinstates_the_member(server: &Server) {
     let (community, chair) = unseat_by_mistake(server);
     community.correct_owner(&chair, "102", &json!({ "name": "李四" }));
@@ -103,6 +117,7 @@ fn a_director_cannot_pass_the_seat_to_the_buyer_alone(server: &Server) {
 }
 
 stories!(
+    the_preview_of_a_correction_names_the_member_who_would_lose_the_flat,
     a_director_cannot_pass_the_seat_to_the_buyer_alone,
     a_typo_in_ones_own_flat_can_be_corrected,
     correcting_the_roll_reinstates_the_member,

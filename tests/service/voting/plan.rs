@@ -361,6 +361,7 @@ fn a_call_for_candidates_cannot_lift_the_deadline(server: &Server) {
     };
 
     assert_refused(20, 20);
+    assert_refused(-9, -2);
     freeze(&stage.chair, &stage.poll, "call_for_candidates");
     assert_refused(-9, -2);
     assert_refused(3, 3);

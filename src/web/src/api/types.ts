@@ -13235,6 +13235,11 @@ export interface components {
         /** @description What a correction would do. */
         CorrectionEffects: components["schemas"]["RollEffects"] & {
             /**
+             * @description The committee members and alternates who would lose the unit, and so perhaps their place.
+             *     Missing if there are none.
+             */
+            affected_members?: string[];
+            /**
              * @description The owners who are missing from the new list, as positions in the response of `look`.
              *     Missing if there are none.
              */
@@ -29913,7 +29918,7 @@ export interface operations {
              *     - [`review_decided`](/problems/review_decided): This review is already complete. To review it again, call `POST …/nominations/{nomination}/reopen`.
              *     - [`reasons`](/problems/reasons): Give at least one reason for the rejection, with no duplicates
              *     - [`note`](/problems/note): Add a note explaining what you found
-             *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
+             *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
              *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee's eligibility is in doubt. Resolve this under “Candidates” first. Look for `doubt` in `POST …/nominations/{nomination}/look`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
              */
             409: {

@@ -4,11 +4,11 @@
 use yepiao::crypto::hash::Digest;
 
 use crate::builders::filing::{list_outdated, upload_documents};
-use crate::builders::terms;
 use crate::builders::whole::community::{MessyCommunity, owner};
 use crate::builders::whole::tie::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, voter_of};
 use crate::builders::whole::timeline::announce_election;
 use crate::builders::whole::votes::Voting;
+use crate::builders::{find_task, read_list, terms};
 use crate::prelude::*;
 use crate::support::database::alter;
 
@@ -80,6 +80,24 @@ fn assert_logged(open: &Open<'_>, index: &Value, text: &str) {
         (&json!("notice"), &json!(Digest::of(text.as_bytes()).to_string())),
         "{entry}"
     );
+}
+
+fn today_follows_a_tie_from_the_publication_to_the_draw(server: &Server) {
+    let mut open = tied_poll(server);
+    open.step("publish-result").ok(200);
+    let read_hint = |open: &Open<'_>| {
+        let today = read_list(&open.poll.chair, &open.poll.community);
+        find_task(&today, "settle_tie")["hint"]["en"].to_string()
+    };
+    assert!(read_hint(&open).contains("announce the draw"));
+
+    announce_draw(&open, later(server, 3600)).ok(201);
+    assert!(read_hint(&open).contains("Once its number is known"));
+
+    open.poll.wait(server, 3601);
+    let seed = json!({ "seed": SEED });
+    open.poll.chair.post(&format!("{}/tie-lot/seed", open.poll.path), &seed).ok(200);
+    assert!(!open.has_own_task(&open.poll.chair, "settle_tie"));
 }
 
 fn a_reproducible_drawing_of_lots_breaks_a_tie(server: &Server) {
@@ -199,4 +217,7 @@ fn a_reproducible_drawing_of_lots_breaks_a_tie(server: &Server) {
         .problem(403, "forbidden");
 }
 
-stories!(a_reproducible_drawing_of_lots_breaks_a_tie);
+stories!(
+    today_follows_a_tie_from_the_publication_to_the_draw,
+    a_reproducible_drawing_of_lots_breaks_a_tie
+);

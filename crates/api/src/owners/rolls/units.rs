@@ -361,6 +361,11 @@ struct CorrectionEffects {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     removed_owners: Vec<usize>,
+    /// The committee members and alternates who would lose the unit, and so perhaps their place.
+    /// Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    affected_members: Vec<String>,
 }
 
 /// Preview how correcting a unit would affect owners.
@@ -379,8 +384,9 @@ fn preview_correction(
 ) -> PendingAnswer {
     call.query(move |ctx, access| {
         let (correction, reason) = body.read()?.into_parts();
-        let Prediction { effects, removed_owners } =
+        let Prediction { effects, removed_owners, affected_members } =
             predict_correction(ctx, access, &path.unit, correction.as_ref(), &reason)?;
-        reply::json(200, &CorrectionEffects { effects: effects.into(), removed_owners })
+        let effects = effects.into();
+        reply::json(200, &CorrectionEffects { effects, removed_owners, affected_members })
     })
 }

@@ -3,10 +3,12 @@
 use yepiao_assembly::roll_import::RowCode;
 use yepiao_assembly::roll_import::single::OwnerCells;
 use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::term::ownership::Holding;
 use yepiao_store::ids::UnitId;
 use yepiao_store::owners::roll_unit;
 use zeroize::Zeroizing;
 
+use crate::accounts::committee;
 use crate::base::fields;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::amend::{Amendment, UnitChange, amend, apply_change, find_unit};
@@ -80,6 +82,8 @@ pub struct Prediction {
     pub effects: Effects,
     /// The positions of the owners who would lose a unit that stays on the roll.
     pub removed_owners: Vec<usize>,
+    /// The names of the committee members and alternates who would lose the unit.
+    pub affected_members: Vec<String>,
 }
 
 /// Predicts how [`correct`] would affect the owners, without writing anything.
@@ -97,10 +101,29 @@ pub fn predict_correction(
         (Some(current), Some(new)) => list_removed(current, new),
         _ => Vec::new(),
     };
+    let affected_members = list_affected_members(ctx, access, &change)?;
 
     let units = apply_change(ctx, &base, change)?;
     let effects = effects::predict(ctx, &base, base.counting(), units, phones)?;
-    Ok(Prediction { effects, removed_owners })
+    Ok(Prediction { effects, removed_owners, affected_members })
+}
+
+fn list_affected_members(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    change: &UnitChange,
+) -> Result<Vec<String>> {
+    let owners = change.new_content.as_ref().map_or(&[][..], |content| &content.owners);
+    let loses_unit = |holding: &Holding| {
+        holding.unit == change.unit && owners.iter().all(|owner| owner.name != holding.holder.name)
+    };
+
+    let mut members = committee::find_current(ctx, access.community())?
+        .map_or_default(|stored_term| stored_term.term.members);
+    members.retain(|member| {
+        member.left_on().is_none() && member.holding.as_ref().is_some_and(loses_unit)
+    });
+    Ok(members.into_iter().map(|member| member.name).collect())
 }
 
 /// A buyer with the seller's name is left out, because the name stays on the unit.

@@ -24,7 +24,7 @@ use crate::upkeep::tasks::polls::{
     find_readiness_day, mark_urgent_during_voting,
 };
 use crate::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
-use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words, roll};
+use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words, roll, term};
 use crate::voting::balloting::team::{self, Member, MemberState};
 use crate::voting::convening::nominations;
 use crate::voting::convening::polls::{self, Poll};
@@ -479,6 +479,10 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
         }
     }
 
+    // Once the result is final, the term asks for this. Until then, a recount could end the tie.
+    if poll.phase() == Phase::Published && ties::awaits_tie_break(ctx, poll)? {
+        tasks.push(term::describe_tie(ctx, poll.row.id.clone())?.with_stakes(Stakes::Usual));
+    }
     if ties::awaits_alternate_draw(ctx, poll)? {
         tasks.push(words::DRAW_ALTERNATES.build());
     }

@@ -236,11 +236,19 @@ pub(super) fn describe_supervision(
             return Ok(task);
         };
 
-        let words = [
-            "请督促业委会新建表决、公布业主名册，这一步的期限是{}",
-            "Urge the committee to set up the poll and publish the roll. The deadline for that is \
-             {}",
-        ];
+        // After the petition's deadline, the delay is counted from that day instead.
+        let words = if plan.today > plan.limit {
+            [
+                "请督促业委会新建表决、公布业主名册",
+                "Urge the committee to set up the poll and publish the roll",
+            ]
+        } else {
+            [
+                "请督促业委会新建表决、公布业主名册，这一步的期限是{}",
+                "Urge the committee to set up the poll and publish the roll. The deadline for \
+                 that is {}",
+            ]
+        };
         let hint = days::fill_day(words, plan.step_day, plan.today);
         return Ok(plan.apply_deadline(Task { hint, ..task }, true));
     };

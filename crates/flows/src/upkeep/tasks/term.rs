@@ -151,7 +151,13 @@ fn find_tie_task(
             return Ok(None);
         }
     }
-    Ok(Some(Task { poll: Some(tied_poll), ..words::SETTLE_TIE.build() }))
+    describe_tie(ctx, tied_poll).map(Some)
+}
+
+pub(super) fn describe_tie(ctx: &mut Context<'_>, tied_poll: PollId) -> Result<Task> {
+    let template =
+        if ties::awaits_seed(ctx, &tied_poll)? { words::ENTER_SEED } else { words::SETTLE_TIE };
+    Ok(Task { poll: Some(tied_poll), ..template.build() })
 }
 
 /// Whether the last deputy left recently. Returns false if there is no director either, because a
@@ -206,6 +212,7 @@ pub(super) fn put_reinstatements_first(term: &Term, tasks: &mut Vec<Task>) {
     tasks.retain(|task| match task.kind {
         TaskKind::Duty(Duty::FillSeat) => false,
         TaskKind::Duty(_) => task.subject.as_ref().is_none_or(|subject| !events.contains(&subject)),
+        TaskKind::Todo(Todo::ChooseDeputy) => false,
         TaskKind::Backlog(_) | TaskKind::Todo(_) => true,
     });
     // Two members may be waiting for the same alternate to step down.

@@ -153,12 +153,24 @@ pub(super) const SETTLE_TIE: Template = Template {
     wording: Wording {
         title: ["得票相同：定下剩余的席位", "Resolve the tie for the remaining seats"],
         hint: [
-            "再次表决或抽签以后，当选的人会自动加入",
-            "The winner of the tie-break vote or draw is added automatically",
+            "到“结果”里发起再次表决或公告抽签，胜出的人会自动加入",
+            "Start the re-vote or announce the draw under “Result”. The winner is added automatically",
         ],
         button: ["看结果", "See the result"],
         screen: Screen::Poll("result"),
     },
+};
+
+/// Replaces [`SETTLE_TIE`] once a draw is announced.
+pub(super) const ENTER_SEED: Template = Template {
+    wording: Wording {
+        hint: [
+            "抽签已经公告。号码出来以后，到“结果”里录入",
+            "The draw is announced. Once its number is known, enter it under “Result”",
+        ],
+        ..SETTLE_TIE.wording
+    },
+    ..SETTLE_TIE
 };
 
 pub(super) const DRAW_FOR_VACANCY: Template = Template {

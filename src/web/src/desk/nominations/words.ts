@@ -250,10 +250,7 @@ export const formatNominationStatus = ({ standing }: { readonly standing: string
 
 /** Warnings for reviewers about nominees who have served on the current committee. */
 export const SEAT_REMARKS = {
-  sitting: bilingual(
-    '本人是在任委员，不能参加补选。请选“不通过”，理由选“不符合议事规则或地方规定”，并写明“在任委员”。',
-    'This is a sitting member, who cannot stand in a by-election. Reject the nomination as excluded by local rule, and note why.',
-  ),
+  sitting: bilingual('本人是在任委员，不能参加补选。', 'This is a sitting member, who cannot stand in a by-election.'),
   recalled: bilingual(
     '本人在本届被业主大会罢免过。请对照议事规则，看能不能再参选。',
     'The assembly recalled this person in this term. See whether the community’s rules let them stand.',

@@ -19,7 +19,7 @@ import { listPolls } from '../polls.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import { TIE } from './words.ts';
 
-const { community, poll, item, published } = defineProps<{
+const { community, poll, item, lot, published } = defineProps<{
   community: string;
   poll: string;
   item: Committee;
@@ -54,6 +54,8 @@ const tieBreak = useQuery(async () => {
 const { ties } = item.readings.by_rule;
 const hasSeatTie = ties.some(({ seats }) => seats > 0);
 const hasAlternateTie = ties.some(({ seats }) => seats === 0);
+/** A draw decides every tie, except one for a seat that goes to a re-vote. */
+const listUndecided = (byLot: boolean): typeof ties => ties.filter(({ seats }) => !lot?.seed || (seats > 0 && !byLot));
 const context = usePlace();
 const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const openDialog = ref<'announce' | 'seed' | 'revote'>();
@@ -76,11 +78,11 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
 <template>
   <section class="card">
     <h2>{{ t(TIE.heading) }}</h2>
-    <p v-for="(tie, index) in ties" :key="index">
-      <strong lang="zh-CN">{{ tie.candidates.map((position) => item.options[position]?.name).join('、') }}</strong>
-      {{ t(TIE.contest(tie)) }}
-    </p>
     <AskedPart v-slot="{ value: { byLot, revote } }" :asked="tieBreak">
+      <p v-for="(tie, index) in listUndecided(byLot)" :key="index">
+        <strong lang="zh-CN">{{ tie.candidates.map((position) => item.options[position]?.name).join('、') }}</strong>
+        {{ t(TIE.contest(tie)) }}
+      </p>
       <template v-if="lot">
         <TieLotView :lot="lot" :item="item" />
         <p><NewsButton :write="() => (lot ? describeTieLot(lot) : undefined)" :poll="poll" /></p>

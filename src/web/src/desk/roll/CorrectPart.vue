@@ -75,11 +75,16 @@ function parseArea(text: string): number | undefined {
 
 const includesPhone = computed(() => parseOwners(owners.value).some(({ phone }) => phone));
 /** Set while the user confirms a correction that would remove owners or invalidate their responses. */
-const warning = shallowRef<{ effects: Schema<'RollEffects'>; removed: string[] }>();
+const warning = shallowRef<{ effects: Schema<'CorrectionEffects'>; removed: string[] }>();
 const describeRemoved = (names: readonly string[]) =>
   bilingual(
     `${names.join('、')}会从这一户去掉，不再是这一户的业主。还是业主的，请点“${DESK_TEXTS.cancel.zh}”，把姓名也写上。只是改错别字的，请把证件号码和手机号一起写上，不写就不保留。`,
     `These owners will be removed: ${names.join(', ')}. If they still own the flat, cancel and add them. If you are only correcting a typo, enter the ID number and phone too, or they will be dropped.`,
+  );
+const describeMembers = (names: readonly string[]) =>
+  bilingual(
+    `${names.join('、')}是委员或候补委员。名册上没有别的房子的，可能按卖房登记离任，并向业主公告。改错了，把名册改回来就行。`,
+    `On the committee or an alternate: ${names.join(', ')}. Unless they own another flat, this may end their membership, and owners will be told. To undo a mistake, correct the roll again.`,
   );
 
 /** Returns the names of the current owners at these positions. */
@@ -118,7 +123,7 @@ function correct(): Promise<void> | undefined {
       );
       const removed = await findNames(effects.removed_owners ?? []);
       const dropsPhone = people.some(({ id_number, phone }) => id_number && !phone) && effects.changed_phones > 0;
-      if (effects.lapsing_lines > 0 || removed.length > 0 || dropsPhone) {
+      if (effects.lapsing_lines > 0 || removed.length > 0 || effects.affected_members || dropsPhone) {
         warning.value = { effects, removed };
         return;
       }
@@ -187,6 +192,9 @@ function correct(): Promise<void> | undefined {
     <DialogFrame v-if="warning" :heading="t(TEXTS.heading)" @close="warning = undefined">
       <p v-if="warning.removed.length > 0" class="panel warn">
         <strong>{{ t(describeRemoved(warning.removed)) }}</strong>
+      </p>
+      <p v-if="warning.effects.affected_members" class="panel warn">
+        <strong>{{ t(describeMembers(warning.effects.affected_members)) }}</strong>
       </p>
       <EffectsNote :effects="warning.effects" />
       <div class="actions">

@@ -13,7 +13,7 @@ import { hasLapsed } from '../timeline/lapse.ts';
 import { nameState } from '../words.ts';
 import { choosePlace } from '../work.ts';
 import ChairPhone from './ChairPhone.vue';
-import { describeStatus, type CommunityRow } from './status.ts';
+import { describeStatus, findHiddenBlocker, type CommunityRow } from './status.ts';
 import { describeRemainingTasks, TEXTS } from './words.ts';
 
 const { rows } = defineProps<{ rows: readonly CommunityRow[]; withStreet: boolean }>();
@@ -27,7 +27,12 @@ function leadWithPublicPoll(row: CommunityRow): CommunityRow {
     : row;
 }
 
-const rowsWithStatus = computed(() => rows.map((row) => ({ ...leadWithPublicPoll(row), status: describeStatus(row) })));
+const rowsWithStatus = computed(() =>
+  rows.map((row) => {
+    const status = describeStatus(row);
+    return { ...leadWithPublicPoll(row), status, blocker: findHiddenBlocker(row, status) };
+  }),
+);
 const MEASURES = ['people', 'area'] as const;
 /** Removes the community's name from the start of a poll's title, because it would fill the narrow cell. */
 const shortTitle = (title: string, communityName: string): string =>
@@ -52,7 +57,7 @@ const shortTitle = (title: string, communityName: string): string =>
       </thead>
       <tbody>
         <tr
-          v-for="{ community, name, street, chair, owners, poll, other_polls: otherPolls, tasks, next, term_ends_on: termEnd, status } in rowsWithStatus"
+          v-for="{ community, name, street, chair, owners, poll, other_polls: otherPolls, tasks, next, term_ends_on: termEnd, status, blocker } in rowsWithStatus"
           :key="community"
         >
           <td class="estate" lang="zh-CN">
@@ -107,6 +112,9 @@ const shortTitle = (title: string, communityName: string): string =>
                   {{ t(describeRemainingTasks(tasks.length - 1)) }}
                 </RouterLink>
               </small>
+              <RouterLink v-if="blocker" :to="blocker.to">
+                {{ t(blocker.task.title) }} {{ blocker.task.when && t(blocker.task.when) }}
+              </RouterLink>
             </template>
             <template v-else-if="next">{{ t(dayNamed(next.day)) }} {{ t(next.words) }}</template>
             <small v-else-if="termEnd">{{ t(dayNamed(termEnd)) }} {{ t(TEXTS.termEnds) }}</small>

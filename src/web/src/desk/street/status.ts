@@ -38,6 +38,12 @@ const COMMITTEE_LABELS: Readonly<Record<NonNullable<CommunityRow['committee_prob
 };
 const ELECTION_TASKS: readonly string[] = ['elect_anew', 'elect_again', 'fill_seat', 'begin_renewal'];
 
+/** The task that holds up a vote, if the status shows another one. */
+export function findHiddenBlocker({ community, tasks }: CommunityRow, { line }: Status): TaskLine | undefined {
+  const blocker = tasks.find(({ urgency }) => urgency === 'blocking');
+  return blocker && line?.task.urgency !== 'blocking' ? toTaskLine(blocker, community) : undefined;
+}
+
 export function describeStatus(row: CommunityRow): Status {
   const { community, tasks, poll, chair_invited: isChairInvited, committee_problem: committeeProblem } = row;
   const lines = tasks.map((task) => toTaskLine(task, community));

@@ -6,8 +6,8 @@ refusal_table! {
         409,
         "sitting_member",
         [
-            "这位是在任委员，不能参加补选，否则席位还是空的。请选“不通过”并写明。只是同名的，请先在“业委会”里给那位委员填上房号",
-            "A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”"
+            "这位是在任委员，不能参加补选，否则席位还是空的。只是同名的，请先在“业委会”里给那位委员填上房号",
+            "A sitting member cannot stand in a by-election. If this is a different person with the same name, first enter the sitting member's flat under “Committee”"
         ]
     ),
     /// The accepted candidates differ from the published list.

@@ -37,7 +37,7 @@ text_enum! {
         NotOnRoll,
         /// A later accepted nomination has turned out to be for the same person.
         Duplicate,
-        /// The nominee of a by-election or re-vote has taken a seat since being accepted.
+        /// The nominee of a by-election or re-vote already has a seat.
         Sitting,
     }
 }
@@ -88,6 +88,17 @@ impl TracedNomination {
         let mut stored = StoredNomination { row: self.row, content: None };
         stored.save_content(ctx, Content { holding: Some(self.holding), ..self.content })?;
         Ok(stored)
+    }
+
+    /// Finds a doubt that does not depend on the other nominations.
+    fn find_own_doubt(&self, ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<RollDoubt>> {
+        if self.holding.is_in_doubt {
+            return Ok(Some(RollDoubt::NotOnRoll));
+        }
+
+        let nominee = RollPerson::of_nomination(&self.row.holder, &self.content);
+        let has_seat = poll.phase() < Phase::Announced && is_sitting(ctx, poll, &nominee)?;
+        Ok(has_seat.then_some(RollDoubt::Sitting))
     }
 
     /// Refuses a nominee who is not on the newest roll.
@@ -260,15 +271,10 @@ pub(crate) fn list_doubts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Doub
     let mut doubts = Vec::new();
     for stored in candidates.iter().rev() {
         let traced = trace(ctx, &poll.row.community_id, stored)?;
-        let nominee = RollPerson::of_nomination(&traced.row.holder, &traced.content);
-        let doubt = if traced.holding.is_in_doubt {
-            RollDoubt::NotOnRoll
-        } else if !seen_holders.insert(traced.row.holder.clone()) {
-            RollDoubt::Duplicate
-        } else if poll.phase() < Phase::Announced && is_sitting(ctx, poll, &nominee)? {
-            RollDoubt::Sitting
-        } else {
-            continue;
+        let doubt = match traced.find_own_doubt(ctx, poll)? {
+            Some(doubt) => doubt,
+            None if seen_holders.insert(traced.row.holder.clone()) => continue,
+            None => RollDoubt::Duplicate,
         };
         let name = traced.name().to_owned();
         doubts.push(DoubtedCandidate { nomination: traced.row.id, name, doubt });
@@ -297,7 +303,7 @@ pub(super) fn find_doubt(
             if poll.phase() < Phase::Announced =>
         {
             let traced = trace(ctx, &poll.row.community_id, stored)?;
-            Ok(traced.holding.is_in_doubt.then_some(RollDoubt::NotOnRoll))
+            traced.find_own_doubt(ctx, poll)
         }
         _ => Ok(None),
     }

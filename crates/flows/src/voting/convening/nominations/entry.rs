@@ -17,7 +17,9 @@ use crate::owners::rolls;
 use crate::owners::rolls::version::NamedHolder;
 use crate::voting::convening::nominations::admission::admit;
 use crate::voting::convening::nominations::duplicates::withdraw_superseded;
-use crate::voting::convening::nominations::offices::{RollPerson, find_staff, is_nominee};
+use crate::voting::convening::nominations::offices::{
+    RollPerson, find_staff, is_nominee, is_sitting,
+};
 use crate::voting::convening::nominations::{
     Content, FormInput, IdentityProof, NominationCredentials, NomineeNames, StoredNomination,
     build_circumstances, check_nominations_open, convert_refusal, is_on_roll, load,
@@ -112,8 +114,12 @@ pub fn record_nomination(
     };
     let is_owner_on_roll = is_on_roll(ctx, &poll, &unit, &holder)?;
 
-    let matching_staff =
-        find_staff(ctx, community, &[RollPerson::new(&holder, &name, phone.clone())])?;
+    let nominee = RollPerson::new(&holder, &name, phone.clone());
+    if is_sitting(ctx, &poll, &nominee)? {
+        return Err(Refusal::SittingMember.into());
+    }
+
+    let matching_staff = find_staff(ctx, community, &[nominee])?;
     let offices: Vec<_> =
         matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
     let account = matching_staff.into_iter().next().map(|member| member.account);

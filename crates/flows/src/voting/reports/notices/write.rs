@@ -1,6 +1,7 @@
 //! Drafts, changes and freezes notices.
 
 use jiff::civil::Date;
+use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice;
 use yepiao_assembly::notice::draft::{Facts, draft, names, window};
 use yepiao_assembly::notice::period::{self, PeriodFault};
@@ -353,14 +354,17 @@ fn find_deadline_fault(
     let Some(window) = window else { return Ok(None) };
 
     let today = polls::local_day(poll, ctx.now)?;
-    let messages = if window.is_single_day()
-        && polls::propose_nomination_dates(ctx, poll)?.is_some()
-    {
+    let has_schedule = polls::propose_nomination_dates(ctx, poll)?.is_some();
+    let is_open = match polls::find_promised_nomination_day(ctx, poll)? {
+        Some(last_day) => today <= last_day,
+        None => has_schedule && poll.phase() <= Phase::Nominating,
+    };
+
+    let messages = if window.is_single_day() && has_schedule {
         ["报名截止日期要晚于开始日期", "the last day for nominations must be after the first"]
-    } else if window.until < today && polls::find_promised_nomination_day(ctx, poll)? >= Some(today)
-    {
+    } else if window.until < today && is_open {
         [
-            "报名还没有截止。新的截止日期不能早于今天",
+            "报名还没有截止。截止日期不能早于今天，请修改报名时间",
             "nominations are still open, so the last day must be today or later",
         ]
     } else {
@@ -391,8 +395,8 @@ fn find_publication_fault(
         Some(_) if draft.kind == Kind::Candidates && nominations::is_list_outdated(ctx, poll)? => (
             "candidates_changed",
             [
-                "候选人有变动，或者和名册对不上。请先在“候选人”里核对，有变动的要重新公布",
-                "a candidate has changed or does not match the roll, so resolve this under \
+                "候选人有变动，或者资格要核对。请先在“候选人”里核对，有变动的要重新公布",
+                "a candidate has changed or may be ineligible, so resolve this under \
                  “Candidates” and publish the list again if it differs",
             ],
         ),

@@ -149,7 +149,12 @@ pub fn find_awaited_draw(ctx: &mut Context<'_>, term: &Term) -> Result<Option<Po
     Ok(None)
 }
 
-fn is_undrawn(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
+/// Whether a draw is announced, and its seed has not been entered.
+pub(crate) fn awaits_seed(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
+    Ok(find_current_draw(ctx, id)?.is_some_and(|row| row.seed.is_none()))
+}
+
+pub(super) fn is_undrawn(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
     Ok(find_current_draw(ctx, id)?.is_none_or(|row| row.seed.is_none()))
 }
 

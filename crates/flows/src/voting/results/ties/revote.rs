@@ -16,6 +16,7 @@ use crate::voting::convening::nominations;
 use crate::voting::convening::polls::signed_result::{SignedResult, Tie};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::counting::{self, Version};
+use crate::voting::results::ties::lot::is_undrawn;
 use crate::voting::results::ties::second_round::{SecondRound, check_result_published};
 use crate::{CommunityAccess, Context, Refusal, Result, reactions};
 
@@ -59,6 +60,21 @@ fn list_revotes(ctx: &mut Context<'_>, tied_poll: &PollId) -> Result<Vec<Poll>> 
 
 fn are_all_cancelled(revotes: &[Poll]) -> bool {
     revotes.iter().all(|revote| revote.phase() == Phase::Cancelled)
+}
+
+/// Whether a counted poll has a tie for a seat that no draw has resolved, and no re-vote on it.
+pub(crate) fn awaits_tie_break(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let id = &poll.row.id;
+    if poll.election().is_none()
+        || find_seat_tie(counting::certified_result(ctx, id)?.result).is_none()
+    {
+        return Ok(false);
+    }
+
+    match poll.rules.rules().tie.value {
+        TieRule::Lot => is_undrawn(ctx, id),
+        TieRule::Revote => Ok(list_revotes(ctx, id)?.is_empty()),
+    }
 }
 
 /// Whether the last re-vote on this poll's tie was cancelled with none of its candidates left.
