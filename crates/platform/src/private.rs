@@ -34,8 +34,8 @@ pub fn temp_folder_in(folder: &Path, prefix: &str) -> io::Result<TempDir> {
 
 /// Like [`temp_file_in`], for a file that its owner carries between computers.
 ///
-/// On a removable drive under Windows, the file is not private. An NTFS stick would admit only the
-/// first computer's account, so the owner would need an administrator on the next one.
+/// On a USB or removable drive under Windows, the file is not private. An NTFS drive would admit
+/// only the first computer's account, so the owner would need an administrator on the next one.
 pub fn portable_temp_file_in(folder: &Path) -> io::Result<NamedTempFile> {
     if system::is_on_windows_stick(folder) {
         return shared_temp_file_in(folder);

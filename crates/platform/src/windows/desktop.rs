@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use winapi_util::{HandleRef, console};
 use winsafe::co;
 
+use super::disk::is_system_drive;
 use crate::desktop::{Drive, folder_from_env};
 
 const ENABLE_QUICK_EDIT_MODE: u32 = 0x40;
@@ -41,11 +42,10 @@ pub(crate) fn open(target: &str) -> io::Result<()> {
 }
 
 pub(crate) fn other_drives() -> Vec<Drive> {
-    let system_drive = std::env::var("SystemDrive").unwrap_or_else(|_| "C:".to_owned());
     let mut drives: Vec<Drive> = winsafe::GetLogicalDriveStrings()
         .unwrap_or_default()
         .iter()
-        .filter(|root| !root.trim_end_matches('\\').eq_ignore_ascii_case(&system_drive))
+        .filter(|root| !is_system_drive(root))
         .filter_map(|root| describe_drive(root))
         .collect();
 

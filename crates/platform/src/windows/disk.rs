@@ -40,6 +40,11 @@ pub(super) fn find_root(path: &Path) -> Option<String> {
     winsafe::GetVolumePathName(std::path::absolute(path).ok()?.to_str()?).ok()
 }
 
+pub(super) fn is_system_drive(root: &str) -> bool {
+    let system_drive = std::env::var("SystemDrive").unwrap_or_else(|_| "C:".to_owned());
+    root.trim_end_matches('\\').eq_ignore_ascii_case(&system_drive)
+}
+
 fn read_features(path: &Path) -> Option<co::FILE_VOL> {
     let root = find_root(path)?;
     let mut features = co::FILE_VOL::default();

@@ -4,3 +4,4 @@ pub(crate) mod desktop;
 pub(crate) mod disk;
 pub(crate) mod files;
 pub(crate) mod private;
+mod usb;

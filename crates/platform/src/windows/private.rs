@@ -12,7 +12,8 @@ use windows_permissions::utilities::current_process_sid;
 use windows_permissions::{LocalBox, SecurityDescriptor, wrappers};
 use winsafe::co;
 
-use super::disk::{find_root, lacks_permissions};
+use super::disk::{find_root, is_system_drive, lacks_permissions};
+use super::usb::is_usb_drive;
 use crate::shell;
 
 /// The rights `READ_CONTROL` and `WRITE_DAC`.
@@ -43,7 +44,14 @@ pub(crate) fn temp_folder_in(folder: &Path, prefix: &str) -> io::Result<TempDir>
 }
 
 pub(crate) fn is_on_windows_stick(path: &Path) -> bool {
-    find_root(path).is_some_and(|root| winsafe::GetDriveType(Some(&root)) == co::DRIVE::REMOVABLE)
+    let Some(root) = find_root(path) else { return false };
+
+    match winsafe::GetDriveType(Some(&root)) {
+        co::DRIVE::REMOVABLE => true,
+        // Asking about USB is slow, and the system's own drive never goes to another computer.
+        co::DRIVE::FIXED => !is_system_drive(&root) && is_usb_drive(&root),
+        _ => false,
+    }
 }
 
 pub(crate) fn restrict(path: &Path) -> io::Result<()> {
