@@ -107,6 +107,21 @@ fn a_failed_event_is_repeated_after_a_growing_pause_and_redirects_are_not_follow
 }
 
 #[test]
+fn chinese_in_a_url_is_percent_encoded() {
+    let server = Server::simulated(&[]);
+    let Community { id, operator, .. } = Community::new(&server);
+    let receiver = Receiver::new([]);
+    let url = format!("{}/in?estate=听松园", receiver.origin);
+    operator.post(&format!("/api/v1/communities/{id}/webhooks"), &json!({ "url": url })).ok(201);
+
+    register(&server, &id, 0);
+    server.wait(0);
+
+    let sent = &receiver.deliveries()[0].request_line;
+    assert_eq!(sent, "POST /in?estate=%E5%90%AC%E6%9D%BE%E5%9B%AD HTTP/1.1");
+}
+
+#[test]
 fn a_receiver_stops_its_webhook_with_410_until_the_operator_retries() {
     let server = Server::simulated(&[]);
     let Community { id, operator, .. } = Community::new(&server);

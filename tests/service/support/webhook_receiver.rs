@@ -20,6 +20,7 @@ pub(crate) enum Reply {
 
 #[derive(Clone)]
 pub(crate) struct Delivery {
+    pub(crate) request_line: String,
     /// The names are in lower case.
     pub(crate) headers: HashMap<String, String>,
     pub(crate) body: String,
@@ -92,7 +93,8 @@ impl Receiver {
 /// Returns `None` if the sender is killed in the middle of its request.
 fn answer(mut stream: TcpStream, state: &Mutex<State>) -> Option<()> {
     let mut reader = BufReader::new(&stream);
-    let lines = reader.by_ref().lines().map_while(Result::ok).skip(1);
+    let mut lines = reader.by_ref().lines().map_while(Result::ok);
+    let request_line = lines.next()?;
     let headers: HashMap<String, String> = lines
         .map_while(|line| {
             line.split_once(": ").map(|(name, value)| (name.to_lowercase(), value.to_owned()))
@@ -106,7 +108,8 @@ fn answer(mut stream: TcpStream, state: &Mutex<State>) -> Option<()> {
     let mut state = state.lock().unwrap();
     let reply = (state.script)();
     let is_accepted = length > 0 && matches!(reply, Reply::Status(200..=299));
-    state.deliveries.push(Delivery { headers, body: String::from_utf8(body).ok()?, is_accepted });
+    let body = String::from_utf8(body).ok()?;
+    state.deliveries.push(Delivery { request_line, headers, body, is_accepted });
 
     let head = match reply {
         Reply::Status(status) => format!("{status} X"),

@@ -45,6 +45,25 @@ pub(crate) fn percent_encode(text: &str) -> String {
         .collect()
 }
 
+/// Percent-encodes what RFC 3986 does not allow in a path or query, such as Chinese. Delimiters and
+/// existing escapes stay as they are.
+pub(crate) fn encode_path_and_query(text: &str) -> String {
+    let starts_escape = |position: usize| {
+        let digits = text.as_bytes().get(position..).and_then(|rest| rest.get(1..3));
+        digits.is_some_and(|digits| digits.iter().all(u8::is_ascii_hexdigit))
+    };
+
+    let mut encoded = String::new();
+    for (position, c) in text.char_indices() {
+        if "!$&'()*+,;=:@/?".contains(c) || (c == '%' && starts_escape(position)) {
+            encoded.push(c);
+        } else {
+            encoded.push_str(&percent_encode(c.encode_utf8(&mut [0; 4])));
+        }
+    }
+    encoded
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -65,6 +84,19 @@ mod tests {
             ("https://sms.example.cn/#x", true, false),
         ] {
             assert_eq!(is_allowed(url, test), expected, "{url}");
+        }
+    }
+
+    #[test]
+    fn a_path_and_query_are_encoded_only_once() {
+        for (typed, expected) in [
+            ("/园?estate=听松园", "/%E5%9B%AD?estate=%E5%90%AC%E6%9D%BE%E5%9B%AD"),
+            ("/in?key=a%2fb+c==&next=/x?y:z", "/in?key=a%2fb+c==&next=/x?y:z"),
+            ("/in?ids[]={1|2}", "/in?ids%5B%5D=%7B1%7C2%7D"),
+            ("/in?a=5%园&b=5%", "/in?a=5%25%E5%9B%AD&b=5%25"),
+        ] {
+            assert_eq!(encode_path_and_query(typed), expected);
+            assert_eq!(encode_path_and_query(expected), expected);
         }
     }
 

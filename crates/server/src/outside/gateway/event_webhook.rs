@@ -2,19 +2,19 @@
 //! [Standard Webhooks](https://www.standardwebhooks.com).
 
 use std::sync::LazyLock;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
 use ureq::Agent;
-use ureq::http::{HeaderMap, StatusCode, Uri, header};
+use ureq::http::{HeaderMap, StatusCode, Uri};
 use ureq::tls::RootCerts;
 use yepiao_election::language::Text;
 use yepiao_flows::Error;
 use yepiao_flows::accounts::webhooks::WebhookUrl;
 use yepiao_flows::accounts::webhooks::delivery::{Attempt, Outcome};
-use yepiao_store::{TimeDelta, Timestamp};
+use yepiao_store::TimeDelta;
 use zeroize::Zeroizing;
 
 use crate::outside::gateway::http;
@@ -67,7 +67,7 @@ pub(crate) fn post_event(attempt: &Attempt) -> Outcome {
     let request = request.config().timeout_global(Some(TIMEOUT)).build();
 
     match request.send(body.as_bytes()) {
-        Ok(response) => classify_response(response.status(), response.headers(), now),
+        Ok(response) => classify_response(response.status(), response.headers()),
         Err(error) => fail(http::error_kind(&error)),
     }
 }
@@ -83,26 +83,15 @@ fn sign(key: &[u8], id: &str, seconds: i64, body: &str) -> String {
     format!("v1,{}", STANDARD.encode(tag))
 }
 
-fn classify_response(status: StatusCode, headers: &HeaderMap, now: Timestamp) -> Outcome {
+fn classify_response(status: StatusCode, headers: &HeaderMap) -> Outcome {
     match status.as_u16() {
         200..=299 => Outcome::Delivered,
         410 => Outcome::Gone,
         status => Outcome::Failed {
             cause: format!("HTTP {status}"),
-            retry_after: read_retry_after(headers, now).unwrap_or(TimeDelta::ZERO),
+            retry_after: http::read_retry_after(headers, SystemTime::now()),
         },
     }
-}
-
-/// Reads a number of seconds or a date (RFC 9110 section 10.2.3).
-fn read_retry_after(headers: &HeaderMap, now: Timestamp) -> Option<TimeDelta> {
-    let text = headers.get(header::RETRY_AFTER)?.to_str().ok()?.trim();
-    if let Ok(seconds) = text.parse::<u32>() {
-        return Some(TimeDelta::seconds(seconds.into()));
-    }
-
-    let date = jiff::fmt::rfc2822::parse(text).ok()?;
-    Some(Timestamp::from_millis(date.timestamp().as_millisecond()) - now)
 }
 
 #[cfg(test)]
@@ -118,17 +107,6 @@ mod tests {
             sign(&key, "msg_p5jXN8AQM9LWM0D4loKWxJek", 1_614_265_330, r#"{"test": 2432232314}"#),
             "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="
         );
-    }
-
-    #[test]
-    fn retry_after_is_a_number_of_seconds_or_a_date() {
-        for (value, seconds) in
-            [("90", Some(90)), ("Thu, 01 Jan 1970 00:02:00 GMT", Some(120)), ("soon", None)]
-        {
-            let headers = HeaderMap::from_iter([(header::RETRY_AFTER, value.parse().unwrap())]);
-            let pause = read_retry_after(&headers, Timestamp::from_millis(0));
-            assert_eq!(pause, seconds.map(TimeDelta::seconds), "{value}");
-        }
     }
 
     #[test]

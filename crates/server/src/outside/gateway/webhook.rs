@@ -19,9 +19,11 @@
 //! message counts as accepted. The body of the reply is ignored. The gateway reports the delivery
 //! result afterwards ([`super`]).
 
+use std::time::SystemTime;
+
 use serde::Serialize;
 use ureq::Agent;
-use ureq::http::{HeaderMap, StatusCode, header};
+use ureq::http::{HeaderMap, StatusCode};
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
 use yepiao_store::TimeDelta;
 
@@ -126,12 +128,7 @@ fn classify_response(status: StatusCode, headers: &HeaderMap) -> SendOutcome {
         200..=299 => return SendOutcome::Accepted,
         400 | 422 => SendOutcome::Refused,
         409 => SendOutcome::InProgress,
-        _ => {
-            let seconds = headers
-                .get(header::RETRY_AFTER)
-                .and_then(|value| value.to_str().ok()?.trim().parse::<u32>().ok());
-            SendOutcome::Unreachable { pause: TimeDelta::seconds(seconds.unwrap_or(0).into()) }
-        }
+        _ => SendOutcome::Unreachable { pause: http::read_retry_after(headers, SystemTime::now()) },
     };
 
     tracing::warn!(status = status.as_u16(), "the SMS gateway did not accept a message");
@@ -140,6 +137,8 @@ fn classify_response(status: StatusCode, headers: &HeaderMap) -> SendOutcome {
 
 #[cfg(test)]
 mod tests {
+    use ureq::http::header;
+
     use super::*;
 
     #[test]
@@ -164,7 +163,7 @@ mod tests {
             ("90", 90_000),
             (" 5 ", 5_000),
             ("-1", 0),
-            ("Wed, 21 Oct 2026 07:28:00 GMT", 0),
+            ("Sun, 06 Nov 1994 08:49:37 GMT", 0),
             ("99999999999", 0),
         ] {
             let headers = HeaderMap::from_iter([(header::RETRY_AFTER, value.parse().unwrap())]);
