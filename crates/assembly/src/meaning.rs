@@ -30,6 +30,9 @@ pub struct PollMeaning {
     pub shows_participation: bool,
     /// Whether staff chose phone votes after the warning that local law prescribes its own platform.
     pub is_warned_of_platform: bool,
+    /// The local limit on voting, including any extension, when the roll was published.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_voting_days: Option<u16>,
     /// Each item's metadata, in ballot order. May be shorter than the agenda.
     pub items: Vec<ItemMeaning>,
 }

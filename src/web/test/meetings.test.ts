@@ -1,6 +1,6 @@
 /** Tests the values that the meeting forms compute locally. */
 import { expect, it } from 'vitest';
-import { computeVerdict, splitAgenda } from '../src/desk/meetings/meeting.ts';
+import { adjustToAttendance, computeVerdict, splitAgenda } from '../src/desk/meetings/meeting.ts';
 
 const ARTICLE = { basis: 'L' as const, source: '《吉林省物业管理条例》第 49 条' };
 
@@ -25,4 +25,13 @@ it('the verdict preview follows the same rules as the service', () => {
     'passed',
     'passed_with_seats_empty',
   ]);
+});
+
+it('the verdict preview follows attendance where a majority of those present decides', () => {
+  const ofAll = { present: 4, agreed: 4, agreed_of_seats: 4, quorum_law: ARTICLE, majority_law: ARTICLE };
+  const ofPresent = { ...ofAll, agreed_by_attendance: [1, 1, 2, 2, 3, 3, 4, 4] };
+
+  expect(computeVerdict(adjustToAttendance(ofPresent, 4), 4, 3)).toBe('passed');
+  expect(computeVerdict(adjustToAttendance(ofPresent, 6), 6, 3)).toBe('not_passed');
+  expect(computeVerdict(adjustToAttendance(ofAll, 4), 4, 3)).toBe('not_passed');
 });

@@ -435,7 +435,18 @@ fn minutes_record_the_discussion_and_distinguish_opposition_from_abstention(serv
     }
 }
 
+fn in_inner_mongolia_the_majority_depends_on_attendance(server: &Server) {
+    let fixture = Committee::new(server, "neimenggu", "2026-01-10", "2031-01-09");
+    let meeting = fixture.draft("2026-03-02");
+    let needed = fixture.chair.get(&meeting).ok(200)["needed"].take();
+    assert_eq!(needed["agreed_by_attendance"], json!([1, 1, 2, 2, 3, 3, 4, 4]));
+
+    assert_eq!(verdicts(&record(&fixture.chair, &meeting, 4, &[3, 2])), ["passed", "not_passed"]);
+    assert_eq!(verdicts(&record(&fixture.chair, &meeting, 6, &[4, 3])), ["passed", "not_passed"]);
+}
+
 stories!(
+    in_inner_mongolia_the_majority_depends_on_attendance,
     minutes_record_the_discussion_and_distinguish_opposition_from_abstention,
     a_meeting_can_be_called_recorded_and_published,
     duties_appear_when_triggered_and_disappear_when_completed,

@@ -1,7 +1,8 @@
 //! Tests what staff are told about their place, from choosing it to announcing a poll.
 
-use crate::builders::drafts::ROLL;
-use crate::builders::{Stage, list_kinds, read_list};
+use crate::builders::drafts::{DAY as DAY_MS, ROLL, time};
+use crate::builders::polls::step;
+use crate::builders::{Stage, later, list_kinds, make_key, read_list, rfc3339};
 use crate::prelude::*;
 use crate::support::database::execute;
 
@@ -222,7 +223,63 @@ fn an_existing_community_gets_one_task_if_its_law_has_changed(server: &Server) {
     }
 }
 
+/// Publishes a roll in Changchun, and waits until the meeting can be announced.
+fn publish_in_changchun(server: &Server, is_paper_only: bool) -> Announced<'_> {
+    let body =
+        json!({ "title": "业主大会", "items": [matter("是否续聘")], "paper_only": is_paper_only });
+    let mut poll = PollBuilder::new(server).place("jilin-changchun").body(&body).publish_roll();
+    poll.wait(server, 9 * DAY);
+    poll
+}
+
+fn announce_for(poll: &Announced<'_>, days: i64) -> Answer {
+    let opens = time(&later(poll.waited, 21));
+    let dates = json!({ "opens": rfc3339(opens), "closes": rfc3339(opens + days * DAY_MS) });
+    step(&poll.chair, &poll.path, "announce", &dates)
+}
+
+fn list_extension_ends(poll: &Announced<'_>) -> Vec<Value> {
+    let timeline = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
+    timeline["extension_ends"].as_array().cloned().unwrap_or_default()
+}
+
+fn phone_voting_in_changchun_lasts_at_most_30_days_with_its_extension(server: &Server) {
+    let poll = publish_in_changchun(server, false);
+    let refused = announce_for(&poll, 31).problem(422, "vote_window");
+    assert!(refused.to_string().contains("5 到 30 天"), "{refused}");
+
+    let announced = announce_for(&poll, 26).ok(200);
+    let limit = time(announced["meeting"]["opens"].as_str().unwrap()) + 30 * DAY_MS;
+    assert_eq!(list_extension_ends(&poll).len(), 4);
+
+    poll.create_voters("业主同意");
+    make_key(server, &poll);
+    let opening = format!("{}/opening", poll.path);
+    let too_late = json!({ "extend_until": rfc3339(limit + 1000) });
+    let refused = poll.chair.post(&opening, &too_late).problem(422, "extension_not_allowed");
+    assert_eq!(time(refused["latest"].as_str().unwrap()), limit);
+    poll.chair.post(&opening, &json!({ "extend_until": refused["latest"] })).ok(201);
+}
+
+fn paper_voting_in_changchun_may_last_60_days_but_then_has_no_extension(server: &Server) {
+    let poll = publish_in_changchun(server, true);
+
+    announce_for(&poll, 60).ok(200);
+    assert_eq!(list_extension_ends(&poll).len(), 0);
+}
+
+fn a_roll_published_without_a_limit_on_voting_keeps_its_periods(server: &Server) {
+    let poll = publish_in_changchun(server, false);
+    execute(server, r#"UPDATE polls SET meaning = replace(meaning, '"max_voting_days":30,', '');"#);
+
+    announce_for(&poll, 60).ok(200);
+    assert_eq!(list_extension_ends(&poll).len(), 15);
+}
+
 stories!(
+    phone_voting_in_changchun_lasts_at_most_30_days_with_its_extension,
+    paper_voting_in_changchun_may_last_60_days_but_then_has_no_extension,
+    a_roll_published_without_a_limit_on_voting_keeps_its_periods,
     a_draft_takes_the_method_of_a_corrected_place_unless_staff_chose_one,
     every_listed_place_can_be_chosen_and_hold_a_poll,
     changchun_is_told_its_own_law,

@@ -164,6 +164,7 @@ pub struct CheckedPackage {
     pub(super) roll: Digest,
     pub(super) rules: Digest,
     pub(super) candidates: Option<Digest>,
+    pub(super) max_voting_days: Option<u16>,
 }
 
 impl CheckedPackage {
@@ -183,7 +184,14 @@ impl CheckedPackage {
             roll: package.roll,
             rules: package.rules,
             candidates: package.candidates_digest()?,
+            max_voting_days: None,
         })
+    }
+
+    /// Adds the local limit for the package's voting method. A rule set has only one for all methods.
+    #[must_use]
+    pub const fn with_max_voting_days(self, max_voting_days: Option<u16>) -> Self {
+        Self { max_voting_days, ..self }
     }
 }
 

@@ -105,7 +105,7 @@ impl Step<'_> {
             ) => {
                 self.check_roll_period(*objections)?;
                 self.check_package(package, *frozen_roll)?;
-                self.announce(package.digest, *opens, *closes)
+                self.announce(package, *opens, *closes)
             }
             (Action::Open { opening, notice_since }, Phase::Announced) => {
                 self.open(opening.as_ref(), *notice_since)
@@ -274,7 +274,12 @@ impl Step<'_> {
         }
     }
 
-    fn announce(&mut self, package: Digest, opens: i64, closes: i64) -> Result<(), CourseRefusal> {
+    fn announce(
+        &mut self,
+        package: &CheckedPackage,
+        opens: i64,
+        closes: i64,
+    ) -> Result<(), CourseRefusal> {
         ensure(opens < closes, CourseRefusal::EndsBeforeBeginning)?;
         ensure(opens >= self.act.at, CourseRefusal::TooLate)?;
 
@@ -282,17 +287,16 @@ impl Step<'_> {
         self.check_period(LegalPeriod::Notice, self.act.at, opens, self.rules.notice_days.value)?;
 
         let window = self.rules.vote_window_days.value;
+        let max = package.max_voting_days.map_or(window.max, |limit| limit.min(window.max));
+        let min = window.min.min(max);
         let duration = closes.saturating_sub(opens);
-        if duration < days(window.min) || duration > days(window.max) {
-            let due = Some(opens.saturating_add(days(window.min)));
-            self.waive(
-                LegalPeriod::VoteWindow,
-                due,
-                CourseRefusal::VoteWindow { min: window.min, max: window.max },
-            )?;
+        if duration < days(min) || duration > days(max) {
+            let due = Some(opens.saturating_add(days(min)));
+            self.waive(LegalPeriod::VoteWindow, due, CourseRefusal::VoteWindow { min, max })?;
         }
 
-        self.next.announced = Some(Announcement { package, at: self.act.at, opens, closes });
+        self.next.announced =
+            Some(Announcement { package: package.digest, at: self.act.at, opens, closes });
         self.next.phase = Phase::Announced;
         Ok(())
     }

@@ -35,6 +35,7 @@ fn package(candidates: Option<&str>) -> CheckedPackage {
         roll: digest("roll"),
         rules: rules().digest(),
         candidates: candidates.map(digest),
+        max_voting_days: None,
     }
 }
 

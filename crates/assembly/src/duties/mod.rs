@@ -54,6 +54,7 @@ pub struct Law {
     pub renewal_pause: Ruled<bool>,
     pub quorum: Ruled<Fraction>,
     pub majority: Ruled<Fraction>,
+    pub(crate) majority_of_present: Ruled<bool>,
     pub absent_votes: Ruled<bool>,
     pub absence: Ruled<Fraction>,
     pub accounts_months: Ruled<u8>,

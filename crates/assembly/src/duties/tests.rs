@@ -108,7 +108,7 @@ fn an_accounting_period_is_complete_only_after_its_last_day() {
 fn petition_thresholds_are_inclusive() {
     let weight = |people, area| Weight { people, area };
     let total = weight(780, 6_240_000);
-    let either = Threshold::Share { percent: 20, of: Measure::Either };
+    let either = law("guangdong-dongguan").meeting_petition.value;
     let thresholds = [
         law("national").meeting_petition.value,
         law("jilin-changchun").meeting_petition.value,
@@ -139,6 +139,12 @@ fn petition_thresholds_are_inclusive() {
 fn a_committee_is_too_small_when_under_half_its_seats_are_filled() {
     let too_few = |members, seats| law("beijing").has_too_few(members, seats);
     assert_eq!([too_few(3, 7), too_few(4, 7), too_few(3, 6)], [true, false, false]);
+}
+
+#[test]
+fn a_committee_in_linyi_is_too_small_below_two_thirds_of_its_seats() {
+    let too_few = |members, seats| law("shandong-linyi").has_too_few(members, seats);
+    assert_eq!([too_few(4, 7), too_few(5, 7), too_few(6, 9)], [true, false, false]);
 }
 
 /// Lists a jurisdiction's non-default values as `name value article`.
@@ -187,6 +193,7 @@ fn list_values(law: &Law) -> Vec<String> {
         show("pause", Some(&law.renewal_pause), bool::to_string),
         show("quorum", Some(&law.quorum), fraction),
         show("majority", Some(&law.majority), fraction),
+        show("of_present", Some(&law.majority_of_present), bool::to_string),
         show("absent_votes", Some(&law.absent_votes), bool::to_string),
         show("absence", Some(&law.absence), fraction),
         show("accounts", Some(&law.accounts_months), u8::to_string),
@@ -203,7 +210,7 @@ fn list_values(law: &Law) -> Vec<String> {
 }
 
 /// Model-labelled from public copies of the texts. `?` marks a secondary source.
-const VALUES: [(&str, &str); 13] = [
+const VALUES: [(&str, &str); 17] = [
     ("national", "meeting 20%People 13, recall 20%People 13, years 1-5 -?, first_meeting 7d 32?"),
     (
         "beijing",
@@ -220,6 +227,27 @@ const VALUES: [(&str, &str); 13] = [
          >1/2 32, accounts 6 30, first_meeting 7d 32?, hand_over 10d 41, return_papers 10d 41, \
          file_change 30d 27, begin_renewal -90d 38, post_resolutions 3d 32, regular_meeting 3m \
          31, vote_on_contract -90d 66",
+    ),
+    (
+        "guangdong-dongguan",
+        "meeting 20%Either 14, recall 20%Either 14, years 1-5 26, first_meeting 7d 32?, \
+         file_change 15d 27, begin_renewal -3m 34, form_group 30d 13",
+    ),
+    (
+        "heilongjiang",
+        "first 10 14, meeting 20%People 13, recall 20%People 13, years 1-5 -?, first_meeting 7d \
+         32?, form_group 45d 15",
+    ),
+    (
+        "neimenggu",
+        "meeting 20%People 13, recall 20%People 13, years 3-5 28, quorum >1/2 30, majority >1/2 \
+         30, of_present true 30, first_meeting 7d 32?",
+    ),
+    (
+        "shandong-linyi",
+        "meeting 20%People 28, recall 20%People 34, years 1-5 30, too_few >=2/3 13, seat_ends \
+         false 34, quorum >=2/3 32, majority >1/2 32, first_meeting 7d 30, file_change 30d 31, \
+         begin_renewal -90d 33, post_resolutions 3d 32",
     ),
     (
         "guangdong-guangzhou",

@@ -75,7 +75,8 @@ pub struct Needed {
 }
 
 impl Needed {
-    pub fn new(law: &Law, members: usize, seats: usize) -> Self {
+    pub fn new(law: &Law, attendees: &[Attendee], seats: usize) -> Self {
+        let members = attendees.len();
         // A committee that must be re-elected cannot decide anything, so its quorum exceeds its
         // size.
         let present = if law.has_too_few(members, seats) {
@@ -83,11 +84,25 @@ impl Needed {
         } else {
             law.quorum.value.least_of(members)
         };
+
+        let [voters, voters_with_vacancies] = if law.majority_of_present.value {
+            // Nothing passes without a quorum, so fewer attendees do not lower the majority.
+            [attendees.iter().filter(|member| member.is_present).count().max(present); 2]
+        } else {
+            [members, seats.max(members)]
+        };
         Self {
             present: present.max(1),
-            agreed: law.majority.value.least_of(members).max(1),
-            agreed_of_seats: law.majority.value.least_of(seats.max(members)).max(1),
+            agreed: law.majority.value.least_of(voters).max(1),
+            agreed_of_seats: law.majority.value.least_of(voters_with_vacancies).max(1),
         }
+    }
+
+    /// The majority for each number of members present, from none to all. `None` if the majority
+    /// does not depend on attendance.
+    pub fn list_majorities(law: &Law, members: usize) -> Option<Vec<usize>> {
+        let majorities = (0..=members).map(|present| law.majority.value.least_of(present).max(1));
+        law.majority_of_present.value.then(|| majorities.collect())
     }
 }
 

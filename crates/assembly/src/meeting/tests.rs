@@ -11,10 +11,11 @@ fn meet(place: &str, members: usize, seats: usize, present: usize, agreed: usize
         is_present: id < present,
         left_on: None,
     };
+    let members: Vec<Attendee> = (0..members).map(attendee).collect();
     Minutes {
         seats,
-        members: (0..members).map(attendee).collect(),
-        needed: Needed::new(find_law(place).unwrap(), members, seats),
+        needed: Needed::new(find_law(place).unwrap(), &members, seats),
+        members,
         guests: String::new(),
         discussion: String::new(),
         resolutions: vec![Resolution {
@@ -76,6 +77,15 @@ fn quorum_and_majority_follow_local_law() {
     assert_eq!(decide("shandong", 9, 9, 6, 5), Verdict::Passed);
     assert_eq!(decide("tianjin", 6, 6, 4, 3), Verdict::Passed);
     assert_eq!(decide("tianjin", 6, 6, 3, 3), Verdict::TooFewPresent);
+}
+
+#[test]
+fn in_inner_mongolia_a_majority_of_those_present_decides() {
+    assert_eq!(decide("neimenggu", 7, 7, 4, 3), Verdict::Passed);
+    assert_eq!(decide("neimenggu", 7, 7, 4, 2), Verdict::NotPassed);
+    assert_eq!(decide("neimenggu", 7, 7, 6, 3), Verdict::NotPassed);
+    assert_eq!(decide("neimenggu", 7, 7, 3, 3), Verdict::TooFewPresent);
+    assert_eq!(decide("neimenggu", 5, 7, 3, 2), Verdict::Passed);
 }
 
 #[test]

@@ -47,6 +47,7 @@ pub struct Place {
     pub ballot: Advice<BallotLaw>,
     pub unusual: Advice<Option<()>>,
     pub tellers: Option<Ruled<Tellers>>,
+    pub max_voting_days: Option<Ruled<MaxVotingDays>>,
     pub posts_choices: Option<Ruled<PostsChoices>>,
     /// Whether a first assembly exists only once it has adopted both its rules of procedure (议事规则)
     /// and its management covenant (管理规约).
@@ -85,6 +86,14 @@ pub enum BallotLaw {
 pub struct Tellers {
     pub min: u8,
     pub max: Option<u8>,
+}
+
+/// How many days voting may last, including any extension.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MaxVotingDays {
+    pub paper_only: u16,
+    pub with_phones: u16,
 }
 
 /// When each flat's choice must be posted with the result.

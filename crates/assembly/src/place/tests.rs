@@ -16,7 +16,8 @@ const DIFFERENCES: &[(&str, &str)] = &[
     ("guangdong", "5-15 seats, signed, prepare 180, post 30"),
     (
         "guangdong-dongguan",
-        "5-15 seats, all seats, no phones, platform, signed, no second tally, prepare 180, post 30",
+        "5-15 seats, all seats, no phones, platform, signed, 3+ tellers, no second tally, prepare \
+         180, post 30",
     ),
     (
         "guangdong-guangzhou",
@@ -239,11 +240,32 @@ fn advice_gives_the_article_its_date_and_whether_it_was_checked() {
         changchun.cite(&changchun.phone),
         "《长春市物业管理条例》第 24 条（2022-05-07 文本）"
     );
-    let [sources, _] = changchun.describe_texts();
-    assert!(sources.contains("（2022-05-07 文本，没有核对到原文）"), "{sources}");
+    let [sources, _] = place("shanghai").describe_texts();
+    assert!(sources.contains("文本，没有核对到原文）"), "{sources}");
 
     let [unread, _] = place("hebei").describe_texts();
     assert!(unread.starts_with("没有读过当地的规定"), "{unread}");
+}
+
+#[test]
+fn only_two_places_have_a_text_that_was_not_checked_against_a_copy() {
+    let is_unchecked = |text: &LawText| text.check == Check::Unchecked;
+    let unchecked = Place::list().filter(|place| place.texts.values().any(is_unchecked));
+
+    let ids: Vec<&str> = unchecked.map(|place| place.id.as_str()).collect();
+    assert_eq!(ids, ["guangdong-shenzhen", "shanghai"]);
+}
+
+#[test]
+fn staff_are_told_the_rules_that_the_service_cannot_check() {
+    for (id, rule) in [
+        ("guangdong-dongguan", "议题要先公示 7 日"),
+        ("guangdong-dongguan", "委员、候补委员、候选人及其近亲属不能担任"),
+        ("jilin-changchun", "候选人及其近亲属不能担任"),
+    ] {
+        let [advice, _] = place(id).explain(&place(id).unusual);
+        assert!(advice.contains(rule), "{advice}");
+    }
 }
 
 #[test]

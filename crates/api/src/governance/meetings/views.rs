@@ -121,6 +121,11 @@ struct QuorumAndMajority {
     agreed: usize,
     /// The number of yes votes that would be needed if vacant seats were counted as members.
     agreed_of_seats: usize,
+    /// The yes votes needed, indexed by the number of members present. Missing where the majority
+    /// does not depend on attendance.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    agreed_by_attendance: Option<Vec<usize>>,
     quorum_law: Citation,
     majority_law: Citation,
     /// The article that lets absent members vote in writing or through a proxy. Missing where only
@@ -280,7 +285,7 @@ pub(super) fn respond_with_meeting(
             let seats = usize::from(term.seats());
             Minutes {
                 seats,
-                needed: Needed::new(law, members.len(), seats),
+                needed: Needed::new(law, &members, seats),
                 members,
                 guests: String::new(),
                 discussion: String::new(),
@@ -320,6 +325,7 @@ pub(super) fn respond_with_meeting(
             present,
             agreed,
             agreed_of_seats,
+            agreed_by_attendance: Needed::list_majorities(law, minutes.members.len()),
             quorum_law,
             majority_law,
             absent_votes,

@@ -46,6 +46,7 @@ fn follow(
         roll,
         rules,
         candidates: history.elects.then(|| digest("list")),
+        max_voting_days: None,
     };
     let opening = OpeningSummary {
         digest: digest("opening"),

@@ -130,7 +130,7 @@ pub fn record_minutes(
         .collect::<Result<_>>()?;
 
     let seats = usize::from(term.seats());
-    let needed = Needed::new(law, members.len(), seats);
+    let needed = Needed::new(law, &members, seats);
     meeting.minutes = Some(Minutes { seats, members, needed, guests, discussion, resolutions });
     meeting.row.state = MeetingState::Held;
     save_and_log(ctx, access, meeting, Action::MeetingRecorded)

@@ -99,9 +99,10 @@ fn plan_after(
 /// steps of one day.
 pub fn list_extension_ends(poll: &Poll) -> Vec<Timestamp> {
     let ends = poll.ends_at().filter(|_| poll.phase() == Phase::Announced);
-    let max_days = poll.rules.rules().extension.value.days(poll.election().is_some());
-    let Some((ends, max_days)) = ends.zip(max_days) else { return Vec::new() };
-    (1..=i64::from(max_days)).map(|days| ends + TimeDelta::days(days)).collect()
+    let Some((ends, limit)) = ends.zip(poll.find_latest_lawful_end()) else { return Vec::new() };
+
+    let daily_ends = (1..=u16::MAX).map(|days| ends + TimeDelta::days(days.into()));
+    daily_ends.take_while(|end| *end <= limit).collect()
 }
 
 /// Returns the turnout while voting is open, if the caller may see it.

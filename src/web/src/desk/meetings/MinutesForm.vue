@@ -13,7 +13,7 @@ import LawCitation from '../parts/LawCitation.vue';
 import { linkTo } from '../link.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
-import { computeVerdict, suggestsOwnersMatter, type Answer, type Meeting } from './meeting.ts';
+import { adjustToAttendance, computeVerdict, suggestsOwnersMatter, type Answer, type Meeting } from './meeting.ts';
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
 import QuorumNote from './QuorumNote.vue';
@@ -74,6 +74,7 @@ const eligibleMembers = computed(() =>
   meeting.members.filter((member) => !formerMembers.value.includes(member) || presentMembers.value.includes(member)),
 );
 const voters = computed(() => (meeting.needed.absent_votes ? eligibleMembers.value : presentMembers.value));
+const needed = computed(() => adjustToAttendance(meeting.needed, presentMembers.value.length));
 
 /** Omits the votes of members who are not ticked as present, unless local rules allow absent members to vote. */
 const listVoters = ({ answers }: Vote, answer: Answer): string[] =>
@@ -82,7 +83,7 @@ const isSuggested = ({ text }: Vote): boolean => suggestsOwnersMatter(meeting.ow
 const isForOwners = (vote: Vote): boolean => vote.isOwnersMatter ?? isSuggested(vote);
 const previewVerdict = (vote: Vote): VerdictTag =>
   describeVerdict(
-    computeVerdict(meeting.needed, presentMembers.value.length, listVoters(vote, 'agreed').length),
+    computeVerdict(needed.value, presentMembers.value.length, listVoters(vote, 'agreed').length),
     isForOwners(vote),
   );
 
@@ -216,7 +217,7 @@ const save = (): Promise<void> =>
       </fieldset>
       <p role="status">
         <span class="tag" :class="previewVerdict(resolution).tone">{{ t(previewVerdict(resolution).name) }}</span>
-        {{ t(describeVoteCount(listVoters(resolution, 'agreed').length, meeting.needed.agreed)) }}
+        {{ t(describeVoteCount(listVoters(resolution, 'agreed').length, needed.agreed)) }}
       </p>
       <button type="button" class="small-button" @click="fields.resolutions.splice(index, 1)">
         {{ t(TEXTS.removeVote) }}

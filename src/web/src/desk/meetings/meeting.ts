@@ -16,6 +16,12 @@ export const addDays = (day: string, days: number): string =>
 /** Splits the agenda into one item per line. The server removes any pasted numbering. */
 export const splitAgenda = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
 
+/** Returns the thresholds for this many attendees. In some places, the majority is based on those present. */
+export function adjustToAttendance(needed: Meeting['needed'], present: number): Meeting['needed'] {
+  const agreed = needed.agreed_by_attendance?.[Math.max(present, needed.present)];
+  return agreed === undefined ? needed : { ...needed, agreed, agreed_of_seats: agreed };
+}
+
 /** Must give the same verdict as `crates/assembly/src/meeting/mod.rs`. */
 export function computeVerdict(needed: Meeting['needed'], present: number, agreed: number): Verdict {
   if (present < needed.present) return 'too_few_present';

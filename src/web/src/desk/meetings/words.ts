@@ -243,18 +243,23 @@ export const describeAttendance = (present: number, needed: number): Bilingual =
         `${present} attended. At least ${needed} are needed to make decisions.`,
       );
 export const describeQuorum = ({ members, needed }: Meeting): Bilingual =>
-  bilingual(
-    `全体委员 ${members.length} 人：至少 ${needed.present} 人到会；每项决定至少 ${needed.agreed} 人同意，不按到会的人数算。`,
-    `At least ${needed.present} of the ${members.length} members must attend. A resolution needs ${needed.agreed} votes in favour, regardless of attendance.`,
-  );
+  needed.agreed_by_attendance
+    ? bilingual(
+        `全体委员 ${members.length} 人：至少 ${needed.present} 人到会；每项决定要到会的委员过半数同意。`,
+        `At least ${needed.present} of the ${members.length} members must attend. A resolution needs a majority of those present.`,
+      )
+    : bilingual(
+        `全体委员 ${members.length} 人：至少 ${needed.present} 人到会；每项决定至少 ${needed.agreed} 人同意，不按到会的人数算。`,
+        `At least ${needed.present} of the ${members.length} members must attend. A resolution needs ${needed.agreed} votes in favour, regardless of attendance.`,
+      );
 export const describeEmptySeats = ({ members, seats, needed }: Meeting): Bilingual =>
   bilingual(
     `${seats} 个席位现在只有 ${members.length} 名委员。本系统按现有委员计算；如果按席位计算，要 ${needed.agreed_of_seats} 人同意。不到 ${needed.agreed_of_seats} 人同意的决定可能被质疑，请尽快补足委员。`,
     `Only ${members.length} of ${seats} seats are filled, and the majority here is based on the remaining members. Based on all seats, a majority would be ${needed.agreed_of_seats} votes. A resolution with fewer votes could be challenged, so fill the seats soon.`,
   );
 export const TOO_FEW = bilingual(
-  '委员已经不足半数，不能再作出决定，应当重新选举业委会。',
-  'Fewer than half of the members remain, so they cannot make decisions. A new committee must be elected.',
+  '在任的委员已经太少，不能再作出决定，应当重新选举业委会。',
+  'Too few members remain, so they cannot make decisions. A new committee must be elected.',
 );
 export const formatAgendaReminder = (by: Bilingual): Bilingual =>
   bilingual(`还要把议程告知居委会，${by.zh}。`, `Also send the agenda to the residents’ committee ${by.en}.`);

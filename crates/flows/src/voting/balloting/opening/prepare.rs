@@ -14,11 +14,11 @@ use yepiao_election::package::Agenda;
 use yepiao_election::parameters::{Election, Parameters};
 use yepiao_election::rules::RuleSet;
 use yepiao_election::trustees::Trustees;
+use yepiao_store::Timestamp;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::opening::{self, CredentialFiles, Opening as Row};
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{timer, trustee, voter};
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
@@ -284,6 +284,13 @@ pub fn prepare(
     let files = CredentialFiles { people: into_string(people)?, area: into_string(area)? };
     check(&row, &files, &opening, &election, &package, poll, &roll)?;
 
+    // The audit knows only the rule set, and local law may allow less.
+    if let Some(until) = plan.extend_until
+        && poll.find_latest_lawful_end().is_none_or(|limit| until > limit)
+    {
+        return Err(extension_error(poll));
+    }
+
     opening::add(ctx.conn, &row, &files)?;
     timer::set(ctx.conn, id, TimerAction::Open, announcement.opens)?;
 
@@ -326,13 +333,9 @@ fn build_election(
 
 /// Builds the error for an invalid `extend_until`. The message states the latest end that the rules
 /// allow.
-fn extension_error(poll: &Poll, package: &Agenda) -> Error {
-    let ends = poll.ends_at();
-    let max_days = poll.rules.rules().extension.value.days(package.has_election());
-    let explanation = match ends.zip(max_days) {
-        Some((ends, days)) => {
-            polls::explain_latest_end(poll, ends, ends + TimeDelta::days(days.into()))
-        }
+fn extension_error(poll: &Poll) -> Error {
+    let explanation = match poll.ends_at().zip(poll.find_latest_lawful_end()) {
+        Some((ends, limit)) => polls::explain_latest_end(poll, ends, limit),
         None => Explanation {
             messages: [
                 "按规则，这次投票不能延期；请不要填写 extend_until。".to_owned(),
@@ -374,7 +377,7 @@ fn check(
     // Mistakes in the chair's input cause a refusal. Any other fault is an internal error.
     match faults.first() {
         None => {}
-        Some(OpeningFault::Schedule) => return Err(extension_error(poll, package)),
+        Some(OpeningFault::Schedule) => return Err(extension_error(poll)),
         Some(OpeningFault::CosignerName { .. } | OpeningFault::SameKey) => {
             return Err(Refusal::Field { field: "cosigners", reason: FieldError::Unknown }.into());
         }
@@ -385,9 +388,7 @@ fn check(
     }
 
     let rule = poll.rules.rules().extension.value;
-    opening
-        .check_extension(rule, package.has_election())
-        .map_err(|_| extension_error(poll, package))?;
+    opening.check_extension(rule, package.has_election()).map_err(|_| extension_error(poll))?;
     if !package.faults(opening, &poll.rules, election.parameters()).is_empty() {
         return Err(inconsistent(poll, "has an opening that does not match its package"));
     }

@@ -74,7 +74,8 @@ pub(crate) fn prepare_announcement(
         return Err(Refusal::CandidatesChanged.into());
     }
     let checked = CheckedPackage::from_agenda(&package, &poll.rules)
-        .map_err(|fault| package_error(&fault))?;
+        .map_err(|fault| package_error(&fault))?
+        .with_max_voting_days(poll.find_max_voting_days());
 
     let Meeting { opens, closes } = meeting;
     let objections =

@@ -533,7 +533,7 @@ pub(crate) fn apply_at(
     if matches!(action, Action::PublishRoll { .. } | Action::Announce { .. }) {
         term_guards::check_convener(ctx, access, poll)?;
         origin::record_mark(ctx, access, poll)?;
-        poll.record_platform_warning()?;
+        poll.record_local_law()?;
     }
 
     let act =

@@ -7,6 +7,7 @@ use yepiao_assembly::place::{Place, PostsChoices, Tellers};
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_store::accounts::community;
 use yepiao_store::voting::poll as rows;
+use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{communities, community_rules};
@@ -68,10 +69,35 @@ impl Poll {
         applies.then_some(rule.source.as_str())
     }
 
-    /// Records the warning as the poll leaves the draft, which fixes its voting method.
-    pub(super) fn record_platform_warning(&mut self) -> Result<()> {
+    /// Returns how many days voting may last with its extension, if local law says so.
+    pub(super) fn find_max_voting_days(&self) -> Option<u16> {
+        if self.phase() != Phase::Draft {
+            return self.meaning.max_voting_days;
+        }
+
+        let limits = self.place()?.max_voting_days.as_ref()?.value;
+        Some(if self.is_paper_only() { limits.paper_only } else { limits.with_phones })
+    }
+
+    /// Returns the latest time to which an announced poll could be extended, or `None` if its rules
+    /// or local law leave no room for an extension.
+    pub(crate) fn find_latest_lawful_end(&self) -> Option<Timestamp> {
+        let meeting = self.announcement()?;
+        let extra_days = self.rules.rules().extension.value.days(self.election().is_some())?;
+
+        let mut limit = meeting.closes + TimeDelta::days(extra_days.into());
+        if let Some(total_days) = self.find_max_voting_days() {
+            limit = limit.min(meeting.opens + TimeDelta::days(total_days.into()));
+        }
+        (limit > meeting.closes).then_some(limit)
+    }
+
+    /// Records what local law says about the voting method, which is fixed as the poll leaves the
+    /// draft. Later corrections of the place then leave the poll alone.
+    pub(super) fn record_local_law(&mut self) -> Result<()> {
         if self.phase() == Phase::Draft {
             self.meaning.is_warned_of_platform = self.find_platform_warning().is_some();
+            self.meaning.max_voting_days = self.find_max_voting_days();
             self.row.meaning = column::to_json("polls.meaning", &self.meaning)?;
         }
         Ok(())

@@ -121,7 +121,7 @@ pub fn explanation(poll: &Poll, refusal: CourseRefusal) -> Option<Explanation> {
                 .to_owned(),
         ],
         CourseRefusal::NoExtension => {
-            poll.rules.rules().extension.value.days(poll.course.candidates().is_some())?;
+            poll.find_latest_lawful_end()?;
             [
                 "规则允许延期，但准备投票时没有填写最晚可以延到哪天，现在不能再补。".to_owned(),
                 "The rules allow an extension, but no latest end date was set when voting was prepared. It cannot be added now.".to_owned(),
