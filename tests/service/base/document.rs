@@ -145,6 +145,22 @@ fn every_operation_is_described() {
     }
 }
 
+#[test]
+fn the_webhook_is_described_with_its_body_headers_and_410() {
+    let document = document();
+    let webhook = &document["webhooks"]["event"]["post"];
+
+    let body = webhook["requestBody"]["content"]["application/json"]["schema"]["$ref"].as_str();
+    let event = document.pointer(&body.unwrap()[1..]).unwrap();
+    assert!(event["properties"]["timestamp"].is_object(), "{event}");
+
+    let parameters = webhook["parameters"].as_array().unwrap().iter();
+    let headers = parameters.filter(|one| one["in"] == "header" && one["required"] == true);
+    let names: Vec<&Value> = headers.map(|header| &header["name"]).collect();
+    assert_eq!(names, ["webhook-id", "webhook-timestamp", "webhook-signature"]);
+    assert!(webhook["responses"]["410"]["description"].is_string());
+}
+
 /// Viewers hide a tag that is in no group.
 #[test]
 fn every_tag_is_used_and_in_one_group() {

@@ -159,7 +159,9 @@ static OPERATIONS: LazyLock<Vec<Operation>> = LazyLock::new(read_operations);
 
 /// The document is generated, so its indentation is regular enough to do without a YAML parser.
 fn read_operations() -> Vec<Operation> {
-    let mut lines = include_str!("../../../../crates/api/all-operations.yaml").lines();
+    let document = include_str!("../../../../crates/api/all-operations.yaml");
+    let (routes, _webhooks) = document.split_once("\nwebhooks:").unwrap();
+    let mut lines = routes.lines();
     let mut operations = Vec::new();
     let mut current = Operation::default();
 

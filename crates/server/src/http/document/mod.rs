@@ -11,6 +11,7 @@ mod names;
 mod specifications;
 mod subset;
 mod tags;
+mod webhooks;
 
 use actix_web::http::Method;
 use serde::Serialize;
@@ -65,6 +66,7 @@ pub fn base() -> Document {
 
     // Each installation has its own address, so the URL is relative to the document's.
     document.servers = Some(vec![Server::new("/")]);
+    document.webhooks = Some(webhooks::describe());
     tags::set_tags(&mut document);
     document
 }

@@ -16,6 +16,7 @@ const GENERAL_STATUSES: [&str; 5] = ["400", "413", "415", "422", "429"];
 /// Removes all other operations, and the components that only they use.
 pub fn keep_one_election(mut document: OpenApi) -> Result<Value, String> {
     remove_other_operations(&mut document)?;
+    document.webhooks = None;
     // The tags' descriptions and groups are about the full API. `x-steps` takes their place.
     document.tags = None;
     document.extensions = None;
