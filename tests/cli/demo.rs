@@ -354,7 +354,7 @@ fn interfere_with_voting(demo: &Demo) {
     .with_header("Authorization", format!("Bearer {}", session["access_token"].as_str().unwrap()))
     .with_header("Content-Type", "application/octet-stream");
     assert_eq!(
-        scan.with_body(include_bytes!("../../src/cli/demo/sheet.png").as_slice())
+        scan.with_body(include_bytes!("../../src/cli/demo/assets/sheet.png").as_slice())
             .send()
             .unwrap()
             .status_code,

@@ -4,7 +4,7 @@ use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::process::{Child, Command, Stdio};
 
-use minreq::Request;
+use minreq::{Method, Request};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -57,13 +57,30 @@ impl EmptyDemo {
 
     /// Calls the API as the chair. A null body makes it a GET.
     fn call(&self, path: &str, body: &Value) -> Value {
+        self.call_as("zuzhang", if body.is_null() { Method::Get } else { Method::Post }, path, body)
+    }
+
+    fn call_as(&self, login: &str, method: Method, path: &str, body: &Value) -> Value {
         let sign_in = minreq::post(format!("{}/demo/sessions", self.api));
-        let session = send(sign_in, &json!({ "login": "zuzhang" }));
+        let session = send(sign_in, &json!({ "login": login }));
         let bearer = format!("Bearer {}", text(&session, "/access_token"));
 
-        let url = format!("{}/{path}", self.api);
-        let request = if body.is_null() { minreq::get(url) } else { minreq::post(url) };
+        let request = Request::new(method, format!("{}/{path}", self.api));
         send(request.with_header("Authorization", bearer).with_header("If-Match", "\"1\""), body)
+    }
+
+    /// Returns the path of the community.
+    fn import_one_owner(&self) -> String {
+        let communities = self.call("v1/communities", &Value::Null);
+        let community = format!("v1/communities/{}", text(&communities, "/items/0/id"));
+
+        let row = json!({
+            "building": "1", "room": "101", "area_centi_m2": 7050, "name": "张三",
+            "id_number": "990104194702218134"
+        });
+        let import = self.call(&format!("{community}/roll/import-rows"), &json!({ "rows": [row] }));
+        self.call(&format!("{community}/roll/imports/{}/take", text(&import, "/id")), &json!({}));
+        community
     }
 
     fn skip(&self, to: &str) -> Value {
@@ -124,15 +141,7 @@ fn demo_shortcut_reports_missing_steps_and_then_finishes_a_poll_without_candidat
 #[test]
 fn demo_shortcut_waits_for_the_deadline_in_a_call_for_candidates() {
     let demo = EmptyDemo::start();
-    let communities = demo.call("v1/communities", &Value::Null);
-    let community = format!("v1/communities/{}", text(&communities, "/items/0/id"));
-
-    let row = json!({
-        "building": "1", "room": "101", "area_centi_m2": 7050, "name": "张三",
-        "id_number": "990104194702218134"
-    });
-    let import = demo.call(&format!("{community}/roll/import-rows"), &json!({ "rows": [row] }));
-    demo.call(&format!("{community}/roll/imports/{}/take", text(&import, "/id")), &json!({}));
+    let community = demo.import_one_owner();
     let item = json!({ "type": "committee", "title": "选举委员", "scope": "whole", "seats": 5 });
     let poll =
         demo.call(&format!("{community}/polls"), &json!({ "title": "选举", "items": [item] }));
@@ -148,6 +157,35 @@ fn demo_shortcut_waits_for_the_deadline_in_a_call_for_candidates() {
 
     assert_eq!(text(&demo.skip("reviewed"), "/state"), "nominating");
     assert!(!is_blocked());
+}
+
+#[test]
+fn demo_shortcut_counts_the_paper_ballots_that_the_caller_has_left() {
+    let demo = EmptyDemo::start();
+    let community = demo.import_one_owner();
+    let item =
+        json!({ "type": "matter", "subject": "management_rules", "title": "是否通过管理规约" });
+    let poll =
+        demo.call(&format!("{community}/polls"), &json!({ "title": "表决", "items": [item] }));
+    let poll = text(&poll, "/id");
+    demo.skip("open");
+
+    let as_teller = |login: &str, action: &str, body: &Value| {
+        let account = demo.call_as(login, Method::Get, "v1/me", &Value::Null);
+        let role = format!("{community}/polls/{poll}/staff/{}/roles/teller", text(&account, "/id"));
+        demo.call_as("zuzhang", Method::Put, &role, &Value::Null);
+
+        demo.call_as(login, Method::Post, &format!("{community}/polls/{poll}/{action}"), body)
+    };
+    as_teller("jianpiao1", "papers", &json!({ "count": 2 }));
+    let voters = json!({ "voters": [{ "number": 1 }], "handed": true });
+    let issued = as_teller("jianpiao1", "papers/issue", &voters);
+    let envelope = json!({ "serial": text(&issued, "/papers/0/serial"), "envelope": "sound" });
+    assert_eq!(text(&as_teller("jianpiao2", "papers/return", &envelope), "/fate"), "valid");
+
+    assert_eq!(text(&demo.skip("published"), "/state"), "published");
+    let result = demo.call(&format!("v1/public/polls/{poll}/result"), &Value::Null);
+    assert_eq!(result["certified"]["participation"]["paper"]["people"], 1, "{result}");
 }
 
 #[test]

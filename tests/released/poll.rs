@@ -12,7 +12,7 @@ use yepiao::election::credential::PrivateCredential;
 use super::service::{Person, Service, program, waits, yepiao};
 
 /// Used as the photo of both the notice board and the signed tally sheet.
-pub(crate) const PHOTO: &[u8] = include_bytes!("../../src/cli/demo/board.png");
+pub(crate) const PHOTO: &[u8] = include_bytes!("../../src/cli/demo/assets/board.png");
 const PASSPHRASE: &str = "a passphrase for this test";
 
 /// The public half of the credential in a slip's link, as hexadecimal digits.

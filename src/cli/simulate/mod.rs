@@ -3,10 +3,14 @@
 //!
 //! One process holds the keys of all trustees and voters, so this must never be used for a real
 //! vote. The votes are also counted in plaintext and compared with the decrypted totals.
+//!
+//! It does not use the demo's script, which drives a running service. The standalone verifier has
+//! no service, and the same seed must give the same files.
 
 mod community;
 mod election;
 mod error;
+pub(super) mod paper;
 mod progress;
 mod schedule;
 mod source;

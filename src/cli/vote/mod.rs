@@ -241,7 +241,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
 }
 
 /// Encrypts the choices, and signs the ballot with the credential's secret.
-pub(super) fn make_ballot(
+fn make_ballot(
     election: &Election,
     secret: &Scalar,
     selections: &[Selection],

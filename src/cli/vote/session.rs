@@ -35,7 +35,7 @@ pub(in crate::cli) struct Slip<'s> {
 
 /// A session that is waiting for the second factor.
 pub(in crate::cli) struct Session {
-    secret: Zeroizing<String>,
+    pub(in crate::cli) secret: Zeroizing<String>,
     /// The pairing code that the voter reads out to a witness.
     pub(in crate::cli) pairing: String,
     levels: Vec<String>,

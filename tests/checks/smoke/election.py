@@ -11,7 +11,7 @@ from trial import Client
 VOTING_SECONDS = 24 * 3600
 SEATS = 5
 LIKE_A_LAPTOP = ["--test-without", "sms,public-url"]
-TALLY_SHEET = Path(__file__).resolve().parents[3] / "src/cli/demo/sheet.png"
+TALLY_SHEET = Path(__file__).resolve().parents[3] / "src/cli/demo/assets/sheet.png"
 
 
 class PaperElection:

@@ -11,7 +11,7 @@ use tempfile::TempDir;
 /// Twelve rows without ID or phone numbers, with a title, a total, a couple, a company and gaps.
 pub(super) const MESSY_ROLL: &[u8] = include_bytes!("../../data/tour-roll.csv");
 
-const PHOTO: &[u8] = include_bytes!("../../../src/cli/demo/id-card.png");
+const PHOTO: &[u8] = include_bytes!("../../../src/cli/demo/assets/id-card.png");
 
 pub(super) struct Tour {
     pub(super) child: Child,

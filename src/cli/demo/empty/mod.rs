@@ -8,25 +8,17 @@ use std::sync::Arc;
 
 use clap::{Arg, ArgAction, ArgMatches};
 use shortcut::DemoShortcut;
-use yepiao_api::ROUTES;
 use yepiao_election::language::Language;
-use yepiao_flows::voting::convening::log::continuity::Replication;
-use yepiao_server::Service;
+use yepiao_server::Keys;
+use yepiao_server::signals::OnHangUp;
 
-use super::address::Address;
-use super::folder::Folder;
-use super::people::STAFF;
-use super::stage::Stage;
-use super::{CLOCK, timeline};
-use crate::cli::client::Client;
-use crate::cli::service::{cors, describe_start_fault};
+use super::host::address::Address;
+use super::host::folder::Folder;
+use super::host::{EARLY_START_MS, Host, IDLE_INTERVAL};
+use super::script::staff::{self, HUGUANG, STAFF};
+use crate::cli::service::cors;
 use crate::cli::terminal::{print, print_error};
-use crate::cli::{CommandError, Exit, files, random, unix_seconds, version};
-use crate::pages::PAGES;
-
-/// 2 March 2026, 10:00 in Beijing. Deadlines need the year's holidays, and an early date leaves
-/// room for several elections.
-pub(super) const START_SECONDS: i64 = 1_772_416_800;
+use crate::cli::{CommandError, Exit, files};
 
 pub(super) fn options(lang: Language) -> [Arg; 2] {
     let empty = Arg::new("empty")
@@ -52,34 +44,25 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         files::fault(&std::env::temp_dir(), what, &error, lang)
     })?;
     let (folder, _) = Folder::take(directory.path(), lang)?;
-    set_clock(&folder, lang)?;
+    folder.set_clock(EARLY_START_MS)?;
 
-    let describe = |fault| describe_start_fault(&fault, lang);
-    let settings = super::settings(&folder, &address.origin);
-    let shortcut = Arc::new(DemoShortcut::new(address.local_url(), lang));
-    let service = Service::open(settings, Replication::Unknown, PAGES)
-        .map_err(describe)?
-        .with_version(version::label())
+    let host = Host::new(address, OnHangUp::Default, lang)?;
+    let shortcut = Arc::new(DemoShortcut::new(host.address.local_url(), lang));
+    let service = host
+        .open(&folder, Keys::Demo)?
         .with_allowed_origins(allowed_origins)
         .with_shortcut(shortcut.clone());
-    let invitation = service.invite_operator().map_err(describe)?;
-    let running = service.start(&address.listen.to_string(), ROUTES).map_err(describe)?;
+    let invitation = host.start_empty(service)?;
 
-    let password = super::password(&mut random(lang)?);
-    let client = Client::direct(address.local_url(), lang);
-    timeline::set_up_community(&mut Stage::new(&client, lang, false), &invitation, &password)?;
-    drop(client);
+    let password = staff::generate_password(lang)?;
+    staff::set_up(&mut host.stage(lang), &invitation, &HUGUANG, &STAFF, &password)?;
     shortcut.mark_ready();
 
-    print(&format_welcome(&address.origin, &password, lang), lang)?;
-    running.wait().map_err(describe)?;
-    Ok(Exit::Good)
-}
-
-/// Makes the folder's clock start at [`START_SECONDS`].
-pub(super) fn set_clock(folder: &Folder, lang: Language) -> Result<(), CommandError> {
-    let offset_ms = START_SECONDS.saturating_sub_unsigned(unix_seconds(lang)?).saturating_mul(1000);
-    folder.write(CLOCK, format!("{offset_ms}\n").as_bytes())
+    print(&format_welcome(&host.address.origin, &password, lang), lang)?;
+    while host.is_serving() {
+        std::thread::sleep(IDLE_INTERVAL);
+    }
+    host.stop().map(|()| Exit::Good)
 }
 
 fn format_welcome(origin: &str, password: &str, lang: Language) -> String {

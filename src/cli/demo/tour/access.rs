@@ -8,7 +8,7 @@ use std::net::IpAddr;
 
 use yepiao_server::state::guide::Source;
 
-use crate::cli::demo::address::{Address, find_source_address};
+use crate::cli::demo::host::address::{Address, find_source_address};
 
 #[derive(Debug, Clone)]
 pub(super) struct Access {

@@ -3,29 +3,27 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use serde_json::json;
+use serde_json::{Value, json};
 use yepiao_assembly::course::Phase;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::time::DAY_MS;
 use yepiao_server::state::guide::Order;
-use yepiao_server::state::shortcut::{SkipRequest, SkipTarget};
 
-use super::neighbours::Neighbours;
-use super::paperwork::{self, Review};
+use super::neighbours::{Neighbours, hand_over};
 use super::report::{ElectionReport, Position, Report};
+use super::reviews::{self, Review};
 use super::roll::{Owner, Roll, one_per_household};
 use super::visit::{Election, OwnSlip, RollChoice, Turnout, Visit};
-use super::{sample, setup};
+use super::{registration, sample, setup};
 use crate::cli::CommandError;
-use crate::cli::client::Client;
-use crate::cli::demo::address::Address;
-use crate::cli::demo::folder::Trustee;
-use crate::cli::demo::paperwork::{clear_obstacles, skip_nomination_period, tick_duties};
-use crate::cli::demo::people::{Person, STAFF, list};
-use crate::cli::demo::skip::Skip;
-use crate::cli::demo::stage::Stage;
-use crate::cli::demo::voting::{self, Slip};
-use crate::cli::demo::{deliveries, timeline};
+use crate::cli::demo::host::Host;
+use crate::cli::demo::script::api::{flag, list, text};
+use crate::cli::demo::script::nominations::{self, Form};
+use crate::cli::demo::script::slips::{self, Slip};
+use crate::cli::demo::script::staff::{self, Community};
+use crate::cli::demo::script::stage::Stage;
+use crate::cli::demo::script::trustees::Trustee;
+use crate::cli::demo::script::{self, Milestone, notices, objections, roll};
 
 const TAKEN_OVER: Text = [
     "您在工作台里改动了这次选举，试用没法再替您往下办。请在工作台接着办，或者重新开始。",
@@ -35,7 +33,7 @@ const TAKEN_OVER: Text = [
 
 pub(super) struct Director<'a> {
     visit: Arc<Visit>,
-    address: &'a Address,
+    host: &'a Host,
     /// The link with which the operator creates the first account.
     invitation: String,
     /// The language of names and titles, which is fixed when the election is created.
@@ -47,10 +45,10 @@ pub(super) struct Director<'a> {
 }
 
 impl<'a> Director<'a> {
-    pub(super) const fn new(visit: Arc<Visit>, address: &'a Address, invitation: String) -> Self {
+    pub(super) const fn new(visit: Arc<Visit>, host: &'a Host, invitation: String) -> Self {
         Self {
             visit,
-            address,
+            host,
             invitation,
             content: Language::Chinese,
             owners: Vec::new(),
@@ -78,68 +76,53 @@ impl<'a> Director<'a> {
         if !self.are_neighbours_voting() {
             return false;
         }
-        let client = Client::direct(self.address.local_url(), self.content);
-        let stage = self.build_stage(&client, self.content);
-        self.let_neighbours_vote(&stage);
+        self.let_neighbours_vote(&self.build_stage(self.content));
         true
     }
 
     fn obey(&mut self, order: Order, lang: Language) -> Result<(), CommandError> {
-        let client = Client::direct(self.address.local_url(), lang);
         let roll = self.visit.state().roll.clone();
 
         match (order, roll) {
             (Order::Sample, _) => {
-                self.begin(&client, lang, &sample::build_roll(lang), 0, &setup::SAMPLE_PLACE)
+                self.begin(lang, &sample::build_roll(lang), 0, &setup::SAMPLE_COMMUNITY)
             }
             (Order::Own { owner }, RollChoice::Own(upload)) => {
-                self.begin(&client, lang, &upload.roll, owner, &setup::OWN_PLACE)
+                self.begin(lang, &upload.roll, owner, &setup::OWN_COMMUNITY)
             }
-            _ => self.advance(&self.build_stage(&client, lang)),
+            _ => self.advance(&self.build_stage(lang)),
         }
     }
 
-    fn build_stage<'c>(&self, client: &'c Client, lang: Language) -> Stage<'c> {
-        let mut stage = Stage::new(client, lang, false);
+    fn build_stage(&self, lang: Language) -> Stage {
+        let mut stage = self.host.stage(lang);
         stage.content = self.content;
-        stage.people = STAFF.iter().map(|member| Person::new(client, member)).collect();
 
         if let Some(election) = self.visit.election() {
-            stage.community = format!("api/v1/communities/{}", election.community);
+            stage.community = election.community;
             stage.poll = election.poll;
         }
         stage
     }
 
-    fn skip_to(&mut self, stage: &Stage<'_>, to: SkipTarget) -> Result<(), CommandError> {
-        let request = SkipRequest { to, poll: None, neighbours: false };
-        Skip::new(stage, &self.address.local_url(), &request, &mut self.trustees).run().map(drop)
-    }
-
     /// Sets up the election. `visitor` is her index in the roll's owners.
     fn begin(
         &mut self,
-        client: &Client,
         lang: Language,
         roll: &Roll,
         visitor: usize,
-        place: &setup::Place,
+        community: &Community,
     ) -> Result<(), CommandError> {
         // `Visit::order` has checked the index.
         let Some(suggested_owner) = roll.owners.get(visitor) else { return Ok(()) };
         self.content = lang;
         self.owners.clone_from(&roll.owners);
 
-        let mut stage = Stage::new(client, lang, false);
-        stage.content = lang;
-        setup::create_community(&mut stage, &self.invitation, place, &roll.owners)?;
-        setup::import_roll(&stage, &roll.csv)?;
-        setup::create_poll(&mut stage)?;
-        self.skip_to(&stage, SkipTarget::Nominating)?;
-        timeline::notice(&stage, "call_for_candidates", &[])?;
+        let mut stage = self.build_stage(lang);
+        setup::run(&mut stage, &self.invitation, community, roll)?;
 
         self.visit.state().election = Some(Election {
-            community: stage.community.rsplit('/').next().unwrap_or_default().to_owned(),
+            community: stage.community,
             poll: stage.poll,
             suggested_owner: suggested_owner.clone(),
             rivals: BTreeSet::new(),
@@ -152,20 +135,19 @@ impl<'a> Director<'a> {
     }
 
     /// Does whatever the simulated people have to do before the visitor's next step.
-    fn advance(&mut self, stage: &Stage<'_>) -> Result<(), CommandError> {
+    fn advance(&mut self, stage: &Stage) -> Result<(), CommandError> {
         // The visitor may have removed them in the staff console.
-        for role in ["chair", "member", "teller"] {
-            stage.reinstate(role)?;
-        }
+        staff::reinstate(stage, [&stage.chair])?;
+        staff::reinstate(stage, stage.reviewers.iter().chain(&stage.tellers))?;
 
         let (position, election) = fetch_report(stage)?;
         match position {
             Position::Registered => {
-                self.skip_to(stage, SkipTarget::Nominating)?;
-                paperwork::register(stage, &election.visitor)
+                script::run_to(stage, Milestone::Nominating, &mut self.trustees)?;
+                registration::register(stage, &election.visitor)
             }
             Position::Nominated => self.handle_nominations(stage, &election.visitor),
-            Position::Drawing => paperwork::finish_draw(stage),
+            Position::Drawing => reviews::finish_draw(stage),
             Position::Published => self.open_voting(stage, &election.visitor),
             Position::Vote => self.renew_slip(stage),
             Position::Voted => self.count(stage),
@@ -173,21 +155,21 @@ impl<'a> Director<'a> {
         }
     }
 
-    fn handle_nominations(&self, stage: &Stage<'_>, visitor: &Owner) -> Result<(), CommandError> {
+    fn handle_nominations(&self, stage: &Stage, visitor: &Owner) -> Result<(), CommandError> {
         let Some(Election { rivals, has_all_rivals, .. }) = self.visit.election() else {
             return Ok(());
         };
-        paperwork::register(stage, visitor)?;
+        registration::register(stage, visitor)?;
 
-        let mut reviews = Vec::new();
-        for (id, _) in paperwork::list_in_review(stage)? {
+        let mut outcomes = Vec::new();
+        for (id, _) in reviews::list_in_review(stage)? {
             if has_all_rivals || !rivals.contains(&id) {
-                reviews.push(paperwork::review_for_visitor(stage, &id)?);
+                outcomes.push(reviews::review_for_visitor(stage, &id)?);
             }
         }
-        paperwork::confirm_namesakes(stage)?;
+        reviews::confirm_namesakes(stage)?;
 
-        let reviewed = paperwork::list_in_review(stage)?;
+        let reviewed = reviews::list_in_review(stage)?;
         self.visit.update_election(|election| election.reviewed.extend(reviewed));
 
         if has_all_rivals {
@@ -195,17 +177,17 @@ impl<'a> Director<'a> {
         }
 
         // She can still send another form, so the nomination period goes on.
-        if reviews.contains(&Review::Returned) && fetch_report(stage)?.1.nominee.is_none() {
-            return Err(fail(stage.lang, paperwork::NOT_ON_ROLL));
+        if outcomes.contains(&Review::Returned) && fetch_report(stage)?.1.nominee.is_none() {
+            return Err(stage.error(reviews::NOT_ON_ROLL));
         }
 
         self.add_rivals(stage, &fetch_report(stage)?.1.visitor)?;
-        skip_nomination_period(stage)?;
+        nominations::skip_period(stage)?;
         self.visit.update_election(|election| election.has_all_rivals = true);
         Ok(())
     }
 
-    fn add_rivals(&self, stage: &Stage<'_>, visitor: &Owner) -> Result<(), CommandError> {
+    fn add_rivals(&self, stage: &Stage, visitor: &Owner) -> Result<(), CommandError> {
         let is_sample = matches!(self.visit.state().roll, RollChoice::Sample);
         let list_rivals = || self.visit.election().map_or_default(|it| it.rivals);
 
@@ -215,8 +197,13 @@ impl<'a> Director<'a> {
                 break;
             }
 
+            // Only the sample's rivals have a portrait and a career.
+            let rival = sample::find_rival(&owner.unit).filter(|_| is_sample);
+            let form =
+                rival.map_or_else(|| Form::placeholder(stage), |it| it.fill_form(stage.content));
+
             // The visitor may have taken this owner off the roll, and the next one will do.
-            match paperwork::enter_rival(stage, owner, is_sample) {
+            match nominations::enter(stage, &json!(owner.unit), &owner.name, &form) {
                 Ok(id) => self.visit.update_election(|election| election.rivals.extend(id)),
                 Err(error) => refusal = Some(error),
             }
@@ -227,35 +214,32 @@ impl<'a> Director<'a> {
             return Err(error);
         }
 
-        for (id, _) in paperwork::list_in_review(stage)? {
-            if rivals.contains(&id) {
-                paperwork::accept_rival(stage, &id)?;
-            }
-        }
+        nominations::review(stage, &json!({ "verdict": "accept" }), |id| rivals.contains(id))?;
         Ok(())
     }
 
-    fn open_voting(&mut self, stage: &Stage<'_>, visitor: &Owner) -> Result<(), CommandError> {
+    fn open_voting(&mut self, stage: &Stage, visitor: &Owner) -> Result<(), CommandError> {
         let published_at = stage.now()?;
 
-        if stage.fetch_poll()?.1 == Phase::CandidatesPublished {
-            paperwork::register(stage, visitor)?;
-            clear_obstacles(stage)?;
+        if stage.fetch_phase()? == Phase::CandidatesPublished {
+            registration::register(stage, visitor)?;
+
+            // Any loose end that she has left would block the announcement.
+            roll::resolve_overlaps(stage)?;
+            objections::answer_all(stage)?;
+            reviews::reopen_unfinished(stage)?;
         }
-        self.skip_to(stage, SkipTarget::Open)?;
-        if !timeline::has_notice(stage, "counting")? {
-            timeline::announce_count(stage)?;
-        }
+        script::run_to(stage, Milestone::Open, &mut self.trustees)?;
+        notices::post(stage, &notices::COUNTING)?;
         tick_duties(stage)?;
 
         let (_, report) = fetch_report(stage)?;
-        let (own, others): (Vec<Slip>, Vec<Slip>) = voting::slips(stage)?
+        let (own, others): (Vec<Slip>, Vec<Slip>) = slips::print(stage, None)?
             .into_iter()
-            .filter(|slip| !slip.link.is_empty())
             .partition(|slip| Some(slip.number) == report.voter);
-        let own = own.first().ok_or_else(|| fail(stage.lang, TAKEN_OVER))?;
+        let own = own.first().ok_or_else(|| stage.error(TAKEN_OVER))?;
 
-        deliveries::hand_over(stage, own)?;
+        hand_over(stage, own)?;
         let neighbours = Neighbours::new(stage, own, others, report.nominee.as_deref())?;
         let slip = OwnSlip {
             number: own.number,
@@ -273,11 +257,9 @@ impl<'a> Director<'a> {
     }
 
     /// Prints the visitor's slip again, because she may have replaced it in the staff console.
-    fn renew_slip(&self, stage: &Stage<'_>) -> Result<(), CommandError> {
+    fn renew_slip(&self, stage: &Stage) -> Result<(), CommandError> {
         let number = fetch_report(stage)?.1.voter;
-        let printed =
-            stage.chair()?.post(&stage.path("slips/print"), &json!({ "number": number }))?;
-        let link = list(&printed, "slips").first().map(|slip| Slip::of(slip).link);
+        let link = slips::print(stage, number)?.into_iter().next().map(|slip| slip.link);
 
         self.visit.update_election(|election| {
             if let (Some(slip), Some(link)) = (&mut election.slip, link) {
@@ -291,16 +273,16 @@ impl<'a> Director<'a> {
         self.neighbours.as_ref().is_some_and(|neighbours| !neighbours.is_done())
     }
 
-    fn let_neighbours_vote(&mut self, stage: &Stage<'_>) {
+    fn let_neighbours_vote(&mut self, stage: &Stage) {
         let Some(neighbours) = &mut self.neighbours else { return };
 
-        neighbours.work(stage, &self.address.origin);
+        neighbours.work(stage);
         self.visit.update_election(|election| election.neighbours = neighbours.turnout);
     }
 
-    fn count(&mut self, stage: &Stage<'_>) -> Result<(), CommandError> {
+    fn count(&mut self, stage: &Stage) -> Result<(), CommandError> {
         // The visitor may have moved the clock past the end of voting.
-        while self.are_neighbours_voting() && stage.fetch_poll()?.1 == Phase::Open {
+        while self.are_neighbours_voting() && stage.fetch_phase()? == Phase::Open {
             if self.visit.wants_restart() {
                 return Ok(());
             }
@@ -308,19 +290,29 @@ impl<'a> Director<'a> {
         }
 
         self.neighbours = None;
-        self.skip_to(stage, SkipTarget::Published)
+        script::run_to(stage, Milestone::Published, &mut self.trustees)
     }
 }
 
-fn fail(lang: Language, reason: Text) -> CommandError {
-    CommandError(lang.select(reason).to_owned())
+/// Marks the committee's other duties as done, because they fell due in the skipped weeks.
+fn tick_duties(stage: &Stage) -> Result<(), CommandError> {
+    let chair = &stage.chair;
+    let today = chair.get(&stage.in_community("tasks"))?;
+
+    for task in list(&today, "tasks").iter().filter(|task| flag(task, "mine")) {
+        let Some(duty) = task.get("tickable_duty").and_then(Value::as_str) else { continue };
+        let path = stage.in_community(&format!("duties/{duty}/{}/tick", text(task, "subject")));
+        chair.request("PUT", &path, "", None)?;
+    }
+
+    Ok(())
 }
 
 /// Asks the service, so that the director and the pages always agree on where the visitor is.
-fn fetch_report(stage: &Stage<'_>) -> Result<(Position, ElectionReport), CommandError> {
+fn fetch_report(stage: &Stage) -> Result<(Position, ElectionReport), CommandError> {
     let report: Report = serde_json::from_str(&stage.client.get("api/tour")?)
         .map_err(|error| CommandError(format!("api/tour: {error}")))?;
-    let election = report.election.ok_or_else(|| fail(stage.lang, TAKEN_OVER))?;
+    let election = report.election.ok_or_else(|| stage.error(TAKEN_OVER))?;
 
     Ok((report.position, election))
 }

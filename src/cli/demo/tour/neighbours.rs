@@ -2,7 +2,7 @@
 //! in the meantime.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use serde_json::Value;
 use yepiao_election::ballot::make::Selection;
@@ -10,11 +10,11 @@ use yepiao_election::parameters::{Election, Question};
 
 use super::setup::SEATS;
 use super::visit::Turnout;
-use crate::cli::demo::deliveries::hand_over;
-use crate::cli::demo::people::{list, text};
-use crate::cli::demo::stage::Stage;
-use crate::cli::demo::voting::{self, Slip};
-use crate::cli::{CommandError, random};
+use crate::cli::CommandError;
+use crate::cli::demo::script::api::{list, text};
+use crate::cli::demo::script::slips::{self, Slip};
+use crate::cli::demo::script::stage::Stage;
+use crate::cli::demo::script::voting::{self, Voter};
 
 /// The turnout that the neighbours aim for, by people and by area.
 const TURNOUT_PERCENT: u64 = 80;
@@ -36,7 +36,7 @@ pub(super) struct Neighbours {
 impl Neighbours {
     /// `nominee` is the name of the visitor, whom most neighbours vote for.
     pub(super) fn new(
-        stage: &Stage<'_>,
+        stage: &Stage,
         own_slip: &Slip,
         mut slips: Vec<Slip>,
         nominee: Option<&str>,
@@ -44,13 +44,13 @@ impl Neighbours {
         slips.sort_by_key(|slip| Reverse(slip.area));
         let expected = count_voters(own_slip, &slips);
 
-        let (poll, _) = stage.fetch_poll()?;
+        let poll = stage.fetch_poll()?;
         let candidates = list(&poll, "items").iter().flat_map(|item| list(item, "candidates"));
         let mut ranking: Vec<(usize, &Value)> = candidates.enumerate().collect();
         ranking.sort_by_key(|(_, candidate)| Some(text(candidate, "name").as_str()) != nominee);
 
         Ok(Self {
-            election: voting::election(stage)?,
+            election: voting::fetch_election(stage)?,
             ranking: ranking.into_iter().map(|(place, _)| place).collect(),
             slips: slips.into(),
             turnout: Turnout { voted: 0, expected },
@@ -62,39 +62,26 @@ impl Neighbours {
     }
 
     /// Handles the next batch of slips.
-    pub(super) fn work(&mut self, stage: &Stage<'_>, origin: &str) {
-        let batch: Vec<Slip> = self.slips.drain(..self.slips.len().min(BATCH_SIZE)).collect();
+    pub(super) fn work(&mut self, stage: &Stage) {
+        // The others' slips wait until enough have voted, so that they can stand in for a voter.
+        let missing = self.turnout.expected.saturating_sub(self.turnout.voted);
+        let size = if missing == 0 { BATCH_SIZE } else { missing.min(BATCH_SIZE) };
+        let batch: Vec<Slip> = self.slips.drain(..size.min(self.slips.len())).collect();
 
         // A neighbour may be unable to vote, for example because the visitor has voided the slip.
-        // That neighbour then stays at home, and the next one votes instead.
-        if self.deliver_and_vote(stage, origin, &batch).is_err() {
-            for slip in batch.chunks(1) {
-                drop(self.deliver_and_vote(stage, origin, slip));
-            }
-        }
-    }
+        let delivered: Vec<&Slip> =
+            batch.iter().filter(|slip| hand_over(stage, slip).is_ok()).collect();
 
-    fn deliver_and_vote(
-        &mut self,
-        stage: &Stage<'_>,
-        origin: &str,
-        slips: &[Slip],
-    ) -> Result<(), CommandError> {
-        let missing = self.turnout.expected.saturating_sub(self.turnout.voted);
-        let voters: Vec<&Slip> = slips.iter().take(missing).collect();
-        slips.iter().try_for_each(|slip| hand_over(stage, slip))?;
-
-        let mut turns = self.turnout.voted..;
-        let choose = |questions: &[Question], _: &mut _| {
-            let turn = turns.next().unwrap_or_default();
-            questions.iter().map(|question| self.choose(question, turn)).collect()
+        let questions = &self.election.parameters().questions;
+        let to_voter = |(slip, turn)| {
+            let choices = questions.iter().map(|question| self.choose(question, turn)).collect();
+            Voter { slip, choices, phone: None }
         };
-        let mut ballots =
-            voting::seal_choices(&self.election, &voters, choose, &mut random(stage.lang)?)?;
-        voting::cast(stage, origin, &self.election, &voters, &BTreeMap::new(), &mut ballots)?;
+        let turns = self.turnout.voted..self.turnout.expected;
+        let voters: Vec<Voter<'_>> = delivered.into_iter().zip(turns).map(to_voter).collect();
 
-        self.turnout.voted = self.turnout.voted.saturating_add(voters.len());
-        Ok(())
+        let voted = voting::cast(stage, &self.election, &voters).voted;
+        self.turnout.voted = self.turnout.voted.saturating_add(voted);
     }
 
     /// The choices of the voter whose turn it is.
@@ -114,6 +101,13 @@ impl Neighbours {
         chosen.truncate(question.max.try_into().unwrap_or(SEATS));
         Selection::Answers((0..question.answers.len()).map(|at| chosen.contains(&at)).collect())
     }
+}
+
+/// Has the first member hand over a slip. The second can then still approve photos.
+pub(super) fn hand_over(stage: &Stage, slip: &Slip) -> Result<(), CommandError> {
+    let [member, _] = &stage.reviewers;
+
+    slips::deliver(stage, member, slip, "in_person")
 }
 
 /// How many of `slips` must be used, in their order, to reach the turnout with the visitor.

@@ -2,12 +2,11 @@
 
 use std::fmt::Write as _;
 
-use serde_json::{Value, json};
 use yepiao_election::language::{Language, Text};
 use yepiao_election::roll::UnitAddress;
 
 use super::roll::{Owner, Roll};
-use crate::cli::demo::timeline::PORTRAITS;
+use crate::cli::demo::script::nominees::{NOMINEES, Nominee};
 
 /// The visitor's flat and name.
 const VISITOR: (&str, Text) = ("1-1-501", ["林小满", "Lin Xiaoman"]);
@@ -45,101 +44,10 @@ const GIVEN_NAMES: [Text; 11] = [
     ["俊杰", "Junjie"],
 ];
 
-/// A fictional candidate.
-pub(super) struct Rival {
-    flat: &'static str,
-    name: Text,
-    sex: &'static str,
-    year: u16,
-    occupation: Text,
-    resume: Text,
-    plans: Text,
-    /// The index in [`PORTRAITS`].
-    portrait: usize,
-}
-
-const RIVALS: [Rival; 6] = [
-    Rival {
-        flat: "1-1-102",
-        name: ["石勇", "Shi Yong"],
-        sex: "male",
-        year: 1962,
-        occupation: ["退休工程师", "Retired engineer"],
-        resume: ["做供热设计三十年。", "I designed heating systems for thirty years."],
-        plans: ["先查清漏水和老管道。", "Find the leaks and replace the old pipes."],
-        portrait: 0,
-    },
-    Rival {
-        flat: "1-2-301",
-        name: ["叶怡平", "Ye Yiping"],
-        sex: "female",
-        year: 1979,
-        occupation: ["会计师", "Accountant"],
-        resume: ["从事审计工作十八年。", "I have been an auditor for eighteen years."],
-        plans: ["公共收益每季度公布，附明细。", "Publish detailed accounts every quarter."],
-        portrait: 2,
-    },
-    Rival {
-        flat: "1-3-402",
-        name: ["闫博", "Yan Bo"],
-        sex: "male",
-        year: 1989,
-        occupation: ["软件工程师", "Software engineer"],
-        resume: ["义务管理业主群四年。", "I have run the owners' chat group for four years."],
-        plans: ["每件报修都查得到。", "Let everyone track their repair requests."],
-        portrait: 3,
-    },
-    Rival {
-        flat: "2-1-202",
-        name: ["汪桂梅", "Wang Guimei"],
-        sex: "female",
-        year: 1960,
-        occupation: ["退休护士长", "Retired head nurse"],
-        resume: ["做社区志愿者六年。", "I have volunteered in the community for six years."],
-        plans: ["多上门听老人的难处。", "Visit our older neighbours more often."],
-        portrait: 4,
-    },
-    Rival {
-        flat: "2-2-501",
-        name: ["程国杰", "Cheng Guojie"],
-        sex: "male",
-        year: 1973,
-        occupation: ["公交调度员", "Bus dispatcher"],
-        resume: ["管车队调度二十年。", "I have scheduled buses for twenty years."],
-        plans: ["把消防通道留出来。", "Keep the fire lanes clear."],
-        portrait: 6,
-    },
-    Rival {
-        flat: "2-3-101",
-        name: ["戴凤艳", "Dai Fengyan"],
-        sex: "female",
-        year: 1974,
-        occupation: ["园林技师", "Gardener"],
-        resume: ["养护园林二十二年。", "I have looked after parks for twenty-two years."],
-        plans: ["把湖边的绿地养护好。", "Restore the lawn by the lake."],
-        portrait: 8,
-    },
-];
-
-impl Rival {
-    pub(super) fn find(owner: &Owner) -> Option<&'static Self> {
-        RIVALS.iter().find(|rival| rival.name.contains(&owner.name.as_str()))
-    }
-
-    /// The personal part of the nomination form.
-    pub(super) fn describe(&self, lang: Language) -> Value {
-        json!({
-            "sex": self.sex,
-            "birth": { "year": self.year, "month": 6 },
-            "occupation": lang.select(self.occupation),
-            "resume": lang.select(self.resume),
-            "plans": lang.select(self.plans),
-        })
-    }
-
-    pub(super) fn portrait(&self) -> Option<&'static [u8]> {
-        PORTRAITS.get(self.portrait).copied()
-    }
+/// The fictional nominee who lives in this flat of the sample.
+pub(super) fn find_rival(unit: &UnitAddress) -> Option<&'static Nominee> {
+    let flat = unit.to_string();
+    NOMINEES.iter().find(|nominee| nominee.tour_flat.as_ref() == Some(&flat))
 }
 
 /// Builds the roll. The visitor is its first owner, followed by her rivals.
@@ -150,10 +58,9 @@ pub(super) fn build_roll(lang: Language) -> Roll {
     let names = SURNAMES.iter().cycle().zip(GIVEN_NAMES.iter().cycle());
     for ((unit, area), ([surname_zh, surname_en], [given_zh, given_en])) in list_flats().zip(names)
     {
-        let flat = unit.to_string();
-        let mut cast = RIVALS.iter().map(|rival| (rival.flat, rival.name)).chain([VISITOR]);
-        let name = match cast.find(|(home, _)| *home == flat) {
-            Some((_, name)) => lang.select(name).to_owned(),
+        let name = match find_rival(&unit) {
+            Some(rival) => lang.select(rival.name.clone()),
+            None if unit.to_string() == VISITOR.0 => lang.select(VISITOR.1).to_owned(),
             None => {
                 lang.select([format!("{surname_zh}{given_zh}"), format!("{surname_en} {given_en}")])
             }
@@ -163,7 +70,9 @@ pub(super) fn build_roll(lang: Language) -> Roll {
         owners.push(Owner { unit, name });
     }
 
-    owners.sort_by_key(|owner| (owner.unit.to_string() != VISITOR.0, Rival::find(owner).is_none()));
+    owners.sort_by_key(|owner| {
+        (owner.unit.to_string() != VISITOR.0, find_rival(&owner.unit).is_none())
+    });
     Roll { csv, owners }
 }
 

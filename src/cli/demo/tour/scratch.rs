@@ -9,7 +9,7 @@ use yepiao_election::language::Language;
 use yepiao_platform::private::temp_folder_in;
 
 use crate::cli::CommandError;
-use crate::cli::demo::folder::{DATABASE, Folder, is_abandoned};
+use crate::cli::demo::host::folder::{DATABASE, Folder, is_abandoned};
 use crate::cli::files::fault;
 
 const PREFIX: &str = "yepiao-tour-";

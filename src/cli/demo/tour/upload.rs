@@ -11,12 +11,12 @@ use yepiao_assembly::roll_import::{
 };
 use yepiao_election::language::{Language, Text};
 use yepiao_election::roll::{Counting, DeveloperHolding, HolderRow, IdentityKind, UnitUse};
-use yepiao_election::time::to_beijing_time;
 use yepiao_flows::Refusal;
 
 use super::roll::{Owner, Roll, one_per_household};
 use super::setup::RIVAL_COUNT;
-use crate::cli::demo::empty::START_SECONDS;
+use crate::cli::demo::host::EARLY_START_MS;
+use crate::cli::demo::script::stage::day;
 use crate::cli::text::waits;
 
 const COUNTING: Counting = Counting { parking_as_area: false };
@@ -113,7 +113,7 @@ fn explain_too_few(households: usize, example: Option<&LeftOut>) -> Text<String>
 
 /// Answers every question that has a harmless answer. Also returns the questions that were asked.
 fn settle(book: &Book) -> Result<(Preview, BTreeSet<(RowPosition, RowCode)>), ImportRefusal> {
-    let today = to_beijing_time(START_SECONDS.saturating_mul(1000)).unwrap_or_default().date();
+    let today = day(EARLY_START_MS);
     let mut asked = BTreeSet::new();
     let mut decisions = Vec::new();
 

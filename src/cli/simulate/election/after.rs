@@ -8,16 +8,16 @@ use yepiao_election::json;
 use yepiao_election::log::closing::{Closing, Statement};
 use yepiao_election::log::replay::History;
 use yepiao_election::pair::Pair;
-use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
+use yepiao_election::paper::{Counting, Serials, Sheet, Teller};
 use yepiao_election::record::files;
 use yepiao_election::strong::{Decryption, Side};
 use yepiao_election::tally::{ElectionResult, make_share};
-use yepiao_election::weight::Weight;
 use zeroize::Zeroizing;
 
 use super::poll::Poll;
-use super::{Plan, Selection, Source, choose, on_paper};
+use super::{Plan, Source, choose, on_paper};
 use crate::cli::simulate::error::SimulationError;
+use crate::cli::simulate::paper::{PaperBallot, add_up};
 
 /// The decrypted totals, with the trustees' signatures and proofs.
 pub(super) struct Decrypted {
@@ -31,23 +31,21 @@ pub(super) struct Decrypted {
 /// Counts the paper ballots and returns the tally sheet.
 pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Sheet, SimulationError> {
     let questions = &poll.election.parameters().questions;
-    let phi = poll.election.phi();
-    let mut sheet = Sheet::empty(phi, questions.iter().map(|question| question.answers.len()));
-    for voter in on_paper(plan) {
-        let weight = Weight { people: 1, area: poll.voter(voter)?.area };
+    let fill_in = |voter| {
         let mut rng = source.of("paper", voter);
-        for (question, counted) in questions.iter().zip(&mut sheet.questions) {
-            add_selection(counted, &choose(question, &mut rng), weight)
-                .ok_or_else(|| SimulationError::own("the paper is too heavy"))?;
-        }
-    }
+        let choices = questions.iter().map(|question| choose(question, &mut rng)).collect();
+        poll.voter(voter).map(|voter| PaperBallot { choices, area: voter.area })
+    };
+    let ballots = on_paper(plan).map(fill_in).collect::<Result<Vec<_>, _>>()?;
+    let totals = add_up(&poll.election, ballots)
+        .ok_or_else(|| SimulationError::own("the paper is too heavy"))?;
 
     let valid = u64::from(plan.papers);
     // Simulate unreturned ballots from people who voted electronically, and a few unused ones.
     let outstanding = valid.div_euclid(5);
     let unused = 10;
     let issued = valid.saturating_add(outstanding);
-    sheet.serials = Serials {
+    let serials = Serials {
         printed: issued.saturating_add(unused),
         issued,
         unused,
@@ -62,27 +60,11 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Sheet, 
         let entered = poll.end.saturating_add(minutes.saturating_mul(60_000));
         Teller { name: name.to_owned(), entered }
     };
-    sheet.counting = (plan.papers > 0).then(|| Counting {
+    let counting = (plan.papers > 0).then(|| Counting {
         tellers: [teller("计票人甲", 50), teller("计票人乙", 70)],
         scan: Digest::of(b"no scan: this is make-believe"),
     });
-    Ok(sheet)
-}
-
-fn add_selection(
-    counted: &mut QuestionTotals,
-    selection: &Selection,
-    weight: Weight,
-) -> Option<()> {
-    let add = |sum: &mut Weight| sum.plus(weight).map(|more| *sum = more);
-    match selection {
-        Selection::Blank => add(&mut counted.blank),
-        Selection::Answers(marks) => {
-            let marked = counted.options.iter_mut().zip(marks).filter(|(_, mark)| **mark);
-            marked.map(|(option, _)| add(option)).collect::<Option<()>>()?;
-            add(&mut counted.valid)
-        }
-    }
+    Ok(Sheet { phi: poll.election.phi().to_owned(), serials, counting, questions: totals })
 }
 
 /// Has the trustees sign the closing statement and decrypt the tally.

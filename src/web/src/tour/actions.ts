@@ -6,7 +6,7 @@ import type { Bilingual } from '../i18n/text.ts';
 import { order } from './report.ts';
 import { TEXTS } from './words.ts';
 
-/** The staff's logins (`src/cli/demo/people.rs`). The reviewer is the member who handles no slips. */
+/** The staff's logins (`src/cli/demo/script/staff.rs`). The reviewer is the member who handles no slips. */
 const LOGINS = { chair: 'zuzhang', reviewer: 'chengyuan2' };
 
 export const action = shallowReactive<{ waiting: Bilingual | undefined; problem: string }>({

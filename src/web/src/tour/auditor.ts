@@ -3,7 +3,7 @@ import { fetchDemo } from '../base/demo.ts';
 import { service, serviceKnown } from '../base/service.ts';
 import type { Report } from './report.ts';
 
-/** The auditor's login (`src/cli/demo/people.rs`). */
+/** The auditor's login (`src/cli/demo/script/staff.rs`). */
 const AUDITOR = 'shenji';
 
 /** Returns how to download a poll's full record as the tour's auditor, or nothing if the visitor cannot be one. */

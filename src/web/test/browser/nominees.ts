@@ -14,7 +14,7 @@ const toUnit = (room: string): { building: string; stair: string; room: string }
 });
 
 export const readPortrait = (number: number): Buffer =>
-  readFileSync(new URL(`../../../cli/demo/portraits/${number}.png`, import.meta.url));
+  readFileSync(new URL(`../../../cli/demo/assets/portraits/${number}.png`, import.meta.url));
 
 /** Posts the first notices and starts the reviews. The roll has `moreOwners` as well as the usual ones. */
 export async function startReviews(program: Program, moreOwners: readonly Owner[] = []): Promise<Stage> {
