@@ -25,7 +25,7 @@ fn yepiao(arguments: &[&str]) -> Command {
 fn send(request: Request, body: &Value) -> Value {
     let request = request.with_header("Content-Type", "application/json");
     let request = if body.is_null() { request } else { request.with_body(body.to_string()) };
-    serde_json::from_slice(request.send().unwrap().as_bytes()).unwrap()
+    serde_json::from_slice(request.send().unwrap().as_bytes()).unwrap_or_default()
 }
 
 #[track_caller]

@@ -47,7 +47,7 @@ fn agenda() -> Value {
     })
 }
 
-/// Creates the poll as a follow-up to the main one, puts its roll on display, and returns its stage.
+/// Creates the poll as a follow-up to the main one, and posts its roll. Returns its stage.
 pub(super) fn begin(main: &Stage) -> Result<Stage, CommandError> {
     let mut stage = Stage::new(main.url.clone(), main.lang);
     stage.community.clone_from(&main.community);

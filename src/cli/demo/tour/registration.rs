@@ -13,8 +13,8 @@ use crate::cli::demo::script::stage::Stage;
 const PHONE: &str = "19900010501";
 
 /// Puts the visitor on the roll with an invented mobile number, which a photo registration never
-/// does. She needs SMS codes for her nomination, and to vote on a phone that she has not registered.
-/// If she has skipped the step, the tour registers `visitor`.
+/// does. She needs SMS codes for her nomination, and to vote on a phone that she has not
+/// registered. If she has skipped the step, the tour registers `visitor`.
 pub(super) fn register(stage: &Stage, visitor: &Owner) -> Result<(), CommandError> {
     approve_corrections(stage)?;
 

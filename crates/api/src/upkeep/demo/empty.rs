@@ -4,8 +4,9 @@
 //! minutes. If there is none, it waits up to a minute.
 //!
 //! `POST /api/demo/skip` advances a poll to the stage in `to`: `nominating`, `reviewed`, `open` or
-//! `published`. If a step fails, it returns 409 with the reason. It does not count paper ballots or
-//! act for trustees whom the caller appointed. Skipping ahead makes staff sessions expire.
+//! `published`. If a step fails, it returns 409 with the reason. It invents the choices on any
+//! uncounted paper ballots, but does not act for trustees whom the caller appointed. Skipping ahead
+//! makes staff sessions expire.
 //!
 //! With `"neighbours": true`, other owners are nominated until there is one more nominee than there
 //! are seats, and everyone who has not voted chooses the first answers.
