@@ -1,5 +1,5 @@
 /** Uploads scans and photos to a poll's document folders. */
-import { api, read } from './client.ts';
+import { api, fileBody } from './client.ts';
 
 /** The file types that the server accepts, for a file input's `accept` attribute. */
 export const SCANS = 'image/jpeg,image/png,image/webp,application/pdf';
@@ -24,10 +24,9 @@ export async function uploadDocuments(
   files: readonly File[],
   onAdded?: (id: string) => void,
 ): Promise<void> {
-  const headers = { 'Content-Type': 'application/octet-stream' };
   for (const file of files) {
-    const request = { params: { path }, headers, body: '', bodySerializer: () => file };
-    const { id } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', request));
+    const request = { params: { path }, ...fileBody(file) };
+    const { id } = await api.POST('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', request);
     onAdded?.(id);
   }
 }

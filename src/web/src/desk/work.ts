@@ -7,7 +7,7 @@ import { useRoute } from 'vue-router';
 import type { Refused } from '../base/api.ts';
 import { remember, remembered } from '../base/memory.ts';
 import { asRefused, type Schema } from '../base/query.ts';
-import { api, read } from './client.ts';
+import { api } from './client.ts';
 import { hasLapsed } from './timeline/lapse.ts';
 import type { Role } from './screen.ts';
 import { session } from './session.ts';
@@ -37,7 +37,7 @@ const newestRequests = new Map<string, Promise<unknown>>();
 
 /** Never throws. The Today screen shows the error, and the other screens work without the task list. */
 export async function loadTasks(community: string): Promise<void> {
-  const request = read(api.GET('/api/v1/communities/{community}/tasks', { params: { path: { community } } })).then(
+  const request = api.GET('/api/v1/communities/{community}/tasks', { params: { path: { community } } }).then(
     (list) => ({ list }),
     (reason: unknown) => ({ problem: asRefused(reason) }),
   );
@@ -57,11 +57,11 @@ const loadedId = shallowRef('');
 
 /** Reloads the communities and tasks. Call this after any action that may have completed a task. */
 export async function loadWork(): Promise<void> {
-  const firstPage = await read(api.GET('/api/v1/work', { params: { query: { limit: PAGE_SIZE } } }));
+  const firstPage = await api.GET('/api/v1/work', { params: { query: { limit: PAGE_SIZE } } });
   const community = selectedId.value;
   const selected =
     firstPage.next && community
-      ? (await read(api.GET('/api/v1/work', { params: { query: { community } } }))).communities
+      ? (await api.GET('/api/v1/work', { params: { query: { community } } })).communities
       : [];
   const communities = [
     ...selected,

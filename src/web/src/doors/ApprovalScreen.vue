@@ -8,7 +8,7 @@ import AppIcon from '../base/parts/AppIcon.vue';
 import ChoiceField from '../base/parts/ChoiceField.vue';
 import { POINTS } from '../desk/checks/points.ts';
 import { METHODS, TEXTS as CHECKS } from '../desk/checks/words.ts';
-import { api, read } from '../desk/client.ts';
+import { api } from '../desk/client.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
 import type { Applicant } from './applicant.ts';
 import OnlineProblem from './OnlineProblem.vue';
@@ -43,9 +43,7 @@ const decide = (decision: 'confirm' | 'decline'): Promise<void> =>
   send(async () => {
     const body = { serial: applicant.serial, method: method.value };
     const params = { path: { community: round.community }, header: key([decision, body]) };
-    await read(
-      api.POST(`/api/v1/communities/{community}/check-requests/${decision}`, { params, body, ...withTimeout() }),
-    );
+    await api.POST(`/api/v1/communities/{community}/check-requests/${decision}`, { params, body, ...withTimeout() });
 
     const isApproved = decision === 'confirm';
     result.value = { text: isApproved ? CHECKS.confirmed(applicant.name) : CHECKS.declined, isApproved };

@@ -5,7 +5,7 @@ import { computed, ref, shallowRef } from 'vue';
 import { day, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
-import { api, read } from '../desk/client.ts';
+import { api } from '../desk/client.ts';
 import { t } from '../i18n/index.ts';
 import { useApplicant } from './applicant.ts';
 import ApprovalScreen from './ApprovalScreen.vue';
@@ -37,7 +37,7 @@ const showNumbers = (): Promise<void> =>
       params,
       ...withTimeout(),
     });
-    phones.value = (await read(answer)).phones;
+    phones.value = (await answer).phones;
   });
 
 const { applicant, problem, lookUp } = useApplicant(round.community);

@@ -3,7 +3,7 @@ import { shallowRef, type ShallowRef } from 'vue';
 import { Refused } from '../base/api.ts';
 import { useForm, type Form } from '../base/form.ts';
 import type { Schema } from '../base/query.ts';
-import { api, read } from '../desk/client.ts';
+import { api } from '../desk/client.ts';
 import { t } from '../i18n/index.ts';
 import { catchUp, withTimeout } from './phone.ts';
 import { TEXTS } from './words.ts';
@@ -26,7 +26,7 @@ export function useApplicant(community: string): Lookup {
 
       const request = { params: { path: { community } }, body: { serial }, ...withTimeout() };
       applicant.value = {
-        ...(await read(api.POST('/api/v1/communities/{community}/check-requests/look', request))),
+        ...(await api.POST('/api/v1/communities/{community}/check-requests/look', request)),
         serial,
       };
     });

@@ -6,7 +6,7 @@ import { computed, ref, shallowReactive, watch } from 'vue';
 import type { Refused } from '../base/api.ts';
 import { room } from '../base/figures.ts';
 import { asRefused, type Schema } from '../base/query.ts';
-import { api, read } from '../desk/client.ts';
+import { api } from '../desk/client.ts';
 import { resume, session, signOut } from '../desk/session.ts';
 import { readWhole } from '../desk/whole.ts';
 import type { NamedList } from '../community/lists/list.ts';
@@ -80,22 +80,18 @@ export function withTimeout(): { signal: AbortSignal } {
 async function postVisitChange(tap: Extract<Tap, { poll: string }>): Promise<Home> {
   const path = { community: tap.community, poll: tap.poll };
   if ('withdraws' in tap) {
-    return read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', {
-        params: { path: { ...path, visit: tap.withdraws } },
-        ...withTimeout(),
-      }),
-    );
+    return api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', {
+      params: { path: { ...path, visit: tap.withdraws } },
+      ...withTimeout(),
+    });
   }
 
   const photo = await readPhoto(tap);
-  return read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/visits', {
-      params: { path },
-      body: { ...tap.visit, ...(photo && { photo }) },
-      ...withTimeout(),
-    }),
-  );
+  return api.POST('/api/v1/communities/{community}/polls/{poll}/visits', {
+    params: { path },
+    body: { ...tap.visit, ...(photo && { photo }) },
+    ...withTimeout(),
+  });
 }
 
 /** Uploads an entry and returns a function that applies the response to a snapshot. */
@@ -110,9 +106,11 @@ async function post(tap: Tap): Promise<(old: Snapshot) => Snapshot> {
   }
 
   const params = { path: { community: tap.community, list: tap.list } };
-  const { household } = await read(
-    api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params, body: tap.line, ...withTimeout() }),
-  );
+  const { household } = await api.POST('/api/v1/communities/{community}/lists/{list}/lines', {
+    params,
+    body: tap.line,
+    ...withTimeout(),
+  });
   const update = (round: ListRound): ListRound => ({
     ...round,
     households: round.households.map((old) => (old.voter === household.voter ? household : old)),
@@ -146,16 +144,18 @@ let isLeaving = false;
 
 /** Loads a community's open consultations, each with the offset between the server's clock and the phone's. */
 async function loadConsultations(community: string): Promise<[ListRound, number][]> {
-  const { items } = await read(
-    api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } }, ...withTimeout() }),
-  );
+  const { items } = await api.GET('/api/v1/communities/{community}/lists', {
+    params: { path: { community } },
+    ...withTimeout(),
+  });
 
   const rounds: [ListRound, number][] = [];
   for (const list of (items as NamedList[]).filter(({ takes_lines }) => takes_lines)) {
     const params = { path: { community, list: list.id } };
-    const households = await read(
-      api.GET('/api/v1/communities/{community}/lists/{list}/households', { params, ...withTimeout() }),
-    );
+    const households = await api.GET('/api/v1/communities/{community}/lists/{list}/households', {
+      params,
+      ...withTimeout(),
+    });
     rounds.push([{ community, list, households: households.items }, Date.parse(households.now) - Date.now()]);
   }
   return rounds;
@@ -164,15 +164,16 @@ async function loadConsultations(community: string): Promise<[ListRound, number]
 /** Loads a poll's homes, with the offset between the server's clock and the phone's. */
 async function loadRound(community: string, poll: string, title: string): Promise<[Round, number]> {
   const path = { community, poll };
-  const summary = await read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', { params: { path }, ...withTimeout() }),
-  );
+  const summary = await api.GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', {
+    params: { path },
+    ...withTimeout(),
+  });
   const clockOffset = Date.parse(summary.now) - Date.now();
 
-  const details = await read(api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...withTimeout() }));
+  const details = await api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } }, ...withTimeout() });
   const doors = await readWhole((cursor) => {
     const params = { path, query: { limit: PAGE_SIZE, ...(cursor && { cursor }) } };
-    return read(api.GET('/api/v1/communities/{community}/polls/{poll}/homes', { params, ...withTimeout() }));
+    return api.GET('/api/v1/communities/{community}/polls/{poll}/homes', { params, ...withTimeout() });
   });
 
   const round = {
@@ -192,7 +193,7 @@ async function loadRound(community: string, poll: string, title: string): Promis
 
 async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
   const communities = await readWhole(async (cursor) => {
-    const page = await read(api.GET('/api/v1/work', { params: { query: cursor ? { cursor } : {} }, ...withTimeout() }));
+    const page = await api.GET('/api/v1/work', { params: { query: cursor ? { cursor } : {} }, ...withTimeout() });
     return { ...page, items: page.communities };
   });
 

@@ -5,7 +5,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import AuthenticatorCard from './authenticator/AuthenticatorCard.vue';
 import { findSecondFactor } from './codes.ts';
 import PasswordForm from './PasswordForm.vue';
@@ -15,10 +15,7 @@ import TokenDialog from './TokenDialog.vue';
 import TokenList from './TokenList.vue';
 
 const account = useQuery(async () => {
-  const [profile, security] = await Promise.all([
-    readVersion(api.GET('/api/v1/me/profile')),
-    read(api.GET('/api/v1/me/security')),
-  ]);
+  const [profile, security] = await Promise.all([versioned.GET('/api/v1/me/profile'), api.GET('/api/v1/me/security')]);
   return { profile, security };
 });
 const isCreatingToken = ref(false);

@@ -6,7 +6,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import PasswordField from '../entry/PasswordField.vue';
 import { forgetWeakPassword, rejectWeakPassword } from '../entry/weak-password.ts';
 import { session } from '../session.ts';
@@ -25,7 +25,7 @@ const changePassword = (): Promise<void> =>
       name: profile.name,
       phone: profile.phone ?? '',
     });
-    await read(api.PUT('/api/v1/me/password', { body: { old: currentPassword.value, password: password.value } }));
+    await api.PUT('/api/v1/me/password', { body: { old: currentPassword.value, password: password.value } });
 
     currentPassword.value = '';
     password.value = '';

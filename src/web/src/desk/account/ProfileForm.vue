@@ -6,7 +6,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read, type Versioned } from '../client.ts';
+import { api, type Versioned } from '../client.ts';
 import SmsCodeField from '../entry/SmsCodeField.vue';
 import { learnWhoIAm, session } from '../session.ts';
 import { tell } from '../told.ts';
@@ -31,9 +31,9 @@ const save = (): Promise<void> =>
     const codes = asksForCodes.value ? { code: oldCode.value, new_phone_code: newCode.value } : {};
     const body = { name: name.value, ...(number && { phone: number }), ...codes };
     // Reload on failure too, so that a retry after an edit conflict uses the latest version.
-    const saved = await read(
-      api.PUT('/api/v1/me/profile', { params: { header: { 'If-Match': profile.version } }, body }),
-    ).finally(reload);
+    const saved = await api
+      .PUT('/api/v1/me/profile', { params: { header: { 'If-Match': profile.version } }, body })
+      .finally(reload);
 
     name.value = saved.name;
     phone.value = saved.phone ?? '';

@@ -7,19 +7,19 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
 import SignInTable from './SignInTable.vue';
 
 const { otherSessions, reload } = defineProps<{ otherSessions: number; reload: () => Promise<void> }>();
 const loadPage = (cursor: string | undefined) =>
-  read(api.GET('/api/v1/me/sign-ins', { params: { query: { limit: 10, ...(cursor && { cursor }) } } }));
+  api.GET('/api/v1/me/sign-ins', { params: { query: { limit: 10, ...(cursor && { cursor }) } } });
 
 const { sending, problem, send } = useForm();
 const endOtherSessions = (): Promise<void> =>
   send(async () => {
-    await read(api.DELETE('/api/v1/me/other-sessions'));
+    await api.DELETE('/api/v1/me/other-sessions');
     await reload();
     tell(TEXTS.ended);
   });

@@ -6,7 +6,7 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { DAY } from '../local-time.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
@@ -51,7 +51,7 @@ const create = (): Promise<void> =>
     };
     const body = { ...settings, password: password.value, ...(factor !== 'none' && { code: code.value }) };
 
-    token.value = (await read(api.POST('/api/v1/me/tokens', { params: { header: key(settings) }, body }))).token;
+    token.value = (await api.POST('/api/v1/me/tokens', { params: { header: key(settings) }, body })).token;
     emit('made');
   });
 

@@ -7,7 +7,7 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import type { RowOf } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { TOKEN_WORDS } from './token-words.ts';
@@ -15,14 +15,14 @@ import { TOKEN_WORDS } from './token-words.ts';
 type Token = RowOf<'/api/v1/me/tokens'>;
 
 const { path } = defineProps<{ path: '/api/v1/me/tokens' | '/api/v1/system/tokens' }>();
-const loadPage = (cursor: string | undefined) => read(api.GET(path, { params: { query: cursor ? { cursor } : {} } }));
+const loadPage = (cursor: string | undefined) => api.GET(path, { params: { query: cursor ? { cursor } : {} } });
 const revokedCount = ref(0);
 /** The token whose button was pressed once. Revoking cannot be undone, so it takes a second press. */
 const tokenToConfirm = ref('');
 const { sending, problem, send } = useForm();
 const revoke = ({ id }: Token): Promise<void> =>
   send(async () => {
-    await read(api.DELETE('/api/v1/tokens/{token}', { params: { path: { token: id } } }));
+    await api.DELETE('/api/v1/tokens/{token}', { params: { path: { token: id } } });
     revokedCount.value += 1;
     tell(TEXTS.revoked);
   });

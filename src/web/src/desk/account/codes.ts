@@ -1,13 +1,13 @@
 /** The signed-in user's second factor. */
 import type { Schema } from '../../base/query.ts';
 import { bilingual } from '../../i18n/text.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 export const CODE_LABEL = bilingual('短信验证码', 'SMS code');
 
 /** Sends a code to the account's phone, or to the new number if one is given. */
 export const requestOwnCode = (phone?: string): Promise<Schema<'StaffCodeSent'>> =>
-  read(api.POST('/api/v1/me/codes', { body: phone === undefined ? {} : { phone } }));
+  api.POST('/api/v1/me/codes', { body: phone === undefined ? {} : { phone } });
 
 export type SecondFactor = 'none' | 'sms' | 'app';
 

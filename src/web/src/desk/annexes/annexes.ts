@@ -4,7 +4,7 @@ import { Refused } from '../../base/api.ts';
 import { size } from '../../base/figures.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
-import { api, download, read } from '../client.ts';
+import { api, download, fileBody } from '../client.ts';
 import { saveBytes } from '../file.ts';
 
 const MAX_BYTES = 10 * 1024 * 1024;
@@ -35,15 +35,10 @@ export async function uploadAnnex(community: string, file: File): Promise<Annex>
   // Check the size here. If the server rejects an upload midway, the browser reports only a network error.
   if (content.size > MAX_BYTES) throw tooLarge(content.size);
 
-  const headers = { 'Content-Type': 'application/octet-stream' };
-  const { sha256, bytes } = await read(
-    api.POST('/api/v1/communities/{community}/annexes', {
-      params: { path: { community } },
-      headers,
-      body: '',
-      bodySerializer: () => content,
-    }),
-  );
+  const { sha256, bytes } = await api.POST('/api/v1/communities/{community}/annexes', {
+    params: { path: { community } },
+    ...fileBody(content),
+  });
   return { title: titleOf(file.name), sha256, bytes };
 }
 

@@ -19,7 +19,7 @@ import type { Page } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { chineseOnly, t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { TEXTS as MEETINGS } from '../meetings/words.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
@@ -41,11 +41,9 @@ const communityChatMessage = {
   path: `/e/${community}`,
 };
 const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
-  read(
-    api.GET('/api/v1/communities/{community}/board', {
-      params: { path: { community }, query: cursor ? { cursor } : {} },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/board', {
+    params: { path: { community }, query: cursor ? { cursor } : {} },
+  });
 </script>
 
 <template>

@@ -25,7 +25,7 @@ import { t } from '../../i18n/index.ts';
 import { W as FORM } from '../../public/objections/words.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
@@ -192,9 +192,10 @@ const preview = (): Promise<void> =>
 
     if (news.value) fields.text = completeNews(news.value, fields.title, fields.text);
     const words = { text: `${fields.title}\n${fields.text}` };
-    const found = await read(
-      api.POST('/api/v1/communities/{community}/board/preview', { params: { path: { community } }, body: words }),
-    );
+    const found = await api.POST('/api/v1/communities/{community}/board/preview', {
+      params: { path: { community } },
+      body: words,
+    });
     personalNumbers.value = found.numbers;
     showsPreview.value = true;
   });
@@ -208,7 +209,7 @@ const post = (): Promise<void> =>
       headers: key(body.value),
       body: body.value,
     });
-    const entry = await read(request).finally(() => (showsPreview.value = false));
+    const entry = await request.finally(() => (showsPreview.value = false));
 
     clear();
     await router.push(linkTo(`board/${entry.id}`, community));

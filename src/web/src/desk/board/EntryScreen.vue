@@ -10,7 +10,7 @@ import { useQuery } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { day } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { Post } from '../parts/group-post.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
@@ -51,7 +51,7 @@ function writePost({
 }
 
 const readEntry = (entry: string) =>
-  read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
+  api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } });
 const entryQuery = useQuery(async () => {
   const entry = await readEntry(id);
   return { ...entry, correctedNumber: entry.corrects ? (await readEntry(entry.corrects)).number : undefined };

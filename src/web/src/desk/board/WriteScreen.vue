@@ -3,7 +3,7 @@
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import EntryForm from './EntryForm.vue';
 import { TEXTS } from './words.ts';
 
@@ -14,9 +14,9 @@ const { community, id = '' } = defineProps<{
 }>();
 const formQuery = useQuery(() =>
   Promise.all([
-    read(api.GET('/api/v1/communities/{community}/board/defaults', { params: { path: { community } } })),
+    api.GET('/api/v1/communities/{community}/board/defaults', { params: { path: { community } } }),
     id
-      ? read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry: id } } }))
+      ? api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry: id } } })
       : undefined,
   ]),
 );

@@ -9,7 +9,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type RowOf, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { addressOf } from '../roll/flats.ts';
 import { tell } from '../told.ts';
@@ -32,7 +32,7 @@ const path = { community };
 const checksQuery = useQuery(async () => {
   const addresses = [...new Set(flats.map(addressOf))].slice(0, MAX_FLATS);
   const found = addresses.map(async (q) => {
-    const { items } = await read(api.GET(ROUTE, { params: { path, query: { q, limit: 200 } } }));
+    const { items } = await api.GET(ROUTE, { params: { path, query: { q, limit: 200 } } });
     return items.filter(({ unit }) => addressOf(unit) === q);
   });
   return (await Promise.all(found)).flat();
@@ -51,7 +51,7 @@ function choose(row: Row): void {
 const revoke = ({ check }: Row): Promise<void> =>
   send(async () => {
     const body = { check: check.id, all_by_witness: revokesAll.value };
-    const { count } = await read(api.POST(`${ROUTE}/revoke`, { params: { path, header: key(body) }, body }));
+    const { count } = await api.POST(`${ROUTE}/revoke`, { params: { path, header: key(body) }, body });
     chosen.value = undefined;
     tell(TEXTS.revoked(count));
     await checksQuery.again();

@@ -14,7 +14,7 @@ import QrCode from '../../base/QrCode.vue';
 import type { Schema } from '../../base/query.ts';
 import SerialForm from '../../doors/SerialForm.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { quiet, tell } from '../told.ts';
 import { rolesIn, usePlace } from '../work.ts';
@@ -52,7 +52,7 @@ let lastScanned = '';
 async function lookUp(serial: string): Promise<void> {
   quiet();
   cameraProblem.value = undefined;
-  const owner = await read(api.POST(`${ROUTE}/look`, { params: { path: { community } }, body: { serial } }));
+  const owner = await api.POST(`${ROUTE}/look`, { params: { path: { community } }, body: { serial } });
   pendingOwner.value = { ...owner, serial };
 
   await nextTick();
@@ -99,7 +99,7 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
   send(async () => {
     const body = { serial, method: method.value || 'in_person' } as const;
     const params = { path: { community }, header: key([decision, body]) };
-    const { name } = await read(api.POST(`${ROUTE}/${decision}`, { params, body }));
+    const { name } = await api.POST(`${ROUTE}/${decision}`, { params, body });
     startOver();
     tell(decision === 'confirm' ? TEXTS.confirmed(name) : TEXTS.declined);
   });

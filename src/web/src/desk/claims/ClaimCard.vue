@@ -7,7 +7,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { api, readVersion } from '../client.ts';
+import { versioned } from '../client.ts';
 import ClaimFacts from './ClaimFacts.vue';
 import ClaimPaper from './ClaimPaper.vue';
 import ClaimRecord from './ClaimRecord.vue';
@@ -35,11 +35,9 @@ const emit = defineEmits<{
 }>();
 
 const claimQuery = useQuery(() =>
-  readVersion(
-    api.POST('/api/v1/communities/{community}/claims/{claim}/look', {
-      params: { path: { community, claim: claim.id } },
-    }),
-  ),
+  versioned.POST('/api/v1/communities/{community}/claims/{claim}/look', {
+    params: { path: { community, claim: claim.id } },
+  }),
 );
 const details = computed(() => claimQuery.value?.value);
 const work = computed(() => details.value && findWork(details.value));

@@ -12,7 +12,7 @@ import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import { readSerial } from '../checks/serial.ts';
 import { METHODS, TEXTS as CHECK_TEXTS } from '../checks/words.ts';
-import { api, read, type Versioned } from '../client.ts';
+import { api, type Versioned } from '../client.ts';
 import { sendDecision, type Details, type Enrolment } from './claims.ts';
 import { LIVE_TEXTS } from './words.ts';
 
@@ -58,7 +58,7 @@ async function lookUp(): Promise<void> {
   if (!digits || sending.value) return;
 
   await send(async () => {
-    found.value = await read(api.POST(`${ROUTE}/look`, { params: { path: { community } }, body: { serial: digits } }));
+    found.value = await api.POST(`${ROUTE}/look`, { params: { path: { community } }, body: { serial: digits } });
   });
   // The answer must not vouch for digits that were typed while it was on its way.
   if (serial.value !== digits) await lookUp();

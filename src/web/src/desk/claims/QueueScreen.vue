@@ -9,7 +9,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useKeys } from '../keys.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
@@ -28,7 +28,7 @@ const router = useRouter();
 const mayChangeRoll = isInGroup(usePlace().community.value);
 
 const queueQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/claim-queue', { params: { path: { community } } })),
+  api.GET('/api/v1/communities/{community}/claim-queue', { params: { path: { community } } }),
 );
 
 /** The number in the URL. A decision sets it ahead of the router, so that no other registration opens in between. */

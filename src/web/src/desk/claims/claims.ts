@@ -2,7 +2,7 @@
 import { Refused } from '../../base/api.ts';
 import type { Form } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
-import { api, read, type Versioned } from '../client.ts';
+import { api, type Versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { ListQuery } from '../pages.ts';
 
@@ -11,11 +11,9 @@ export type Details = Schema<'ClaimDetails'>;
 export type Enrolment = Schema<'EnrolmentDetails'>;
 
 export const claimsPage = (community: string, query: ListQuery) =>
-  read(
-    api.GET('/api/v1/communities/{community}/claims', {
-      params: { path: { community }, query: { limit: 100, ...query } },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/claims', {
+    params: { path: { community }, query: { limit: 100, ...query } },
+  });
 
 /** Finds a registration by its reference number. */
 export const findClaim = async (community: string, number: string): Promise<Claim | undefined> =>

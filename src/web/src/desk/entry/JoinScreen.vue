@@ -11,7 +11,7 @@ import { asRefused, type Schema } from '../../base/query.ts';
 import { service } from '../../base/service.ts';
 import { COMMON_TEXTS } from '../../base/words.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { adviceFor, RESTORE_INSTEAD } from '../desktop-advice.ts';
 import { findMissingProof, learnWhoIAm, session, signIn, type MissingProof } from '../session.ts';
 import { ROLES } from '../words.ts';
@@ -30,7 +30,7 @@ const problem = shallowRef<Refused>();
 async function loadLink(): Promise<void> {
   problem.value = undefined;
   try {
-    link.value = await read(api.POST('/api/v1/invitations/look', { body: { secret } }));
+    link.value = await api.POST('/api/v1/invitations/look', { body: { secret } });
     name.value ||= link.value.name ?? '';
     isInvitedToCommittee.value = link.value.has_committee === true;
   } catch (reason) {
@@ -56,20 +56,18 @@ const isPasswordReset = computed(() => link.value !== undefined && link.value.ro
 
 async function redeemLink(accountLogin: string): Promise<void> {
   if (isPasswordReset.value)
-    await read(api.POST('/api/v1/invitations/reset', { body: { secret, password: password.value } }));
+    await api.POST('/api/v1/invitations/reset', { body: { secret, password: password.value } });
   else {
     const number = phone.value.trim();
-    await read(
-      api.POST('/api/v1/invitations/accept', {
-        body: {
-          secret,
-          login: accountLogin,
-          name: name.value.trim(),
-          ...(number && { phone: number }),
-          password: password.value,
-        },
-      }),
-    );
+    await api.POST('/api/v1/invitations/accept', {
+      body: {
+        secret,
+        login: accountLogin,
+        name: name.value.trim(),
+        ...(number && { phone: number }),
+        password: password.value,
+      },
+    });
     service.needsFirstAccount = false;
   }
 }
@@ -101,7 +99,7 @@ const accept = (): Promise<void> =>
 
 const join = (): Promise<void> =>
   send(async () => {
-    await read(api.POST('/api/v1/invitations/join', { body: { secret } }));
+    await api.POST('/api/v1/invitations/join', { body: { secret } });
     await learnWhoIAm();
     emit('done');
   });

@@ -6,7 +6,7 @@ import { ref } from 'vue';
 import { offline, Refused } from '../../base/api.ts';
 import { forget, remember, remembered } from '../../base/memory.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { session } from '../session.ts';
 import type { Known } from './strength.ts';
 
@@ -45,7 +45,7 @@ export async function flagWeakPassword(password: string): Promise<void> {
 
   const { id = '', login = '' } = session.me ?? {};
   try {
-    const { name, phone = '' } = await read(api.GET('/api/v1/me/profile'));
+    const { name, phone = '' } = await api.GET('/api/v1/me/profile');
     if (!(await isWeak(password, { login, name, phone }))) return;
   } catch {
     // Do not interrupt the user. The check runs again at the next sign-in.

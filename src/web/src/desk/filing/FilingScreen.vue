@@ -15,7 +15,7 @@ import ShareMeter from '../../base/parts/ShareMeter.vue';
 import { useQuery } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
-import { api, download, read } from '../client.ts';
+import { api, download } from '../client.ts';
 import { SCANS, takeFiles } from '../documents.ts';
 import ShareButtons from '../scope/ShareButtons.vue';
 import { maySeeExactFigures } from '../exact-figures.ts';
@@ -50,8 +50,8 @@ const context = usePlace();
 
 const filingQuery = useQuery(async () => {
   const [details, filing] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/filing', { params: { path } })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/filing', { params: { path } }),
     loadWork(),
   ]);
 

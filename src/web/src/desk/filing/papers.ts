@@ -3,7 +3,7 @@ import type { operations } from '../../api/types.ts';
 import type { Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 /** `shares` is the table of each flat's share, which has a route of its own. */
 export type Sheet = operations['filing_print_sheet']['parameters']['path']['sheet'] | 'shares';
@@ -98,15 +98,11 @@ export async function fetchSheets(
   const pages = await Promise.all(
     sheets.map((sheet) =>
       sheet === 'shares'
-        ? read(
-            api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', { params: { path }, parseAs: 'text' }),
-          )
-        : read(
-            api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', {
-              params: { path: { ...path, sheet } },
-              parseAs: 'text',
-            }),
-          ),
+        ? api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', { params: { path }, parseAs: 'text' })
+        : api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', {
+            params: { path: { ...path, sheet } },
+            parseAs: 'text',
+          }),
     ),
   );
 

@@ -3,7 +3,7 @@ import { shallowRef, watch, type Ref } from 'vue';
 import { count } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { newestVersion } from '../roll/voters.ts';
 
 const ROLES_WITH_ROLL_ACCESS = ['chair', 'member', 'supervisor', 'teller'];
@@ -16,7 +16,7 @@ async function readSize({ community, roles }: Schema<'CommunityWork'>): Promise<
 
   const {
     items: { length: buildings },
-  } = await read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path: { community } } }));
+  } = await api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path: { community } } });
 
   const owners = count((version.parking_counts ? version.with_parking : version.without_parking).people);
   return bilingual(

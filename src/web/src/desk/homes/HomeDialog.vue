@@ -10,7 +10,7 @@ import { hasConflict, isDone, USUAL_OUTCOMES } from '../../doors/homes.ts';
 import VisitText from '../../doors/VisitText.vue';
 import { OUTCOMES, STATES } from '../../doors/words.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { api, download, read } from '../client.ts';
+import { api, download } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { linkToFlat } from '../roll/flats.ts';
@@ -65,7 +65,7 @@ const showNumbers = (): Promise<void> =>
   send(async () => {
     const params = { path: { ...path, number: home.number } };
     const answer = api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', { params });
-    phones.value = (await read(answer)).phones;
+    phones.value = (await answer).phones;
   });
 if (isCalling) void showNumbers();
 

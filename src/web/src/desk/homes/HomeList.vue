@@ -10,7 +10,7 @@ import { isSameStair, type Stairwell } from '../../doors/stairs.ts';
 import { t } from '../../i18n/index.ts';
 import { nameStair } from '../words.ts';
 import HomeDialog from './HomeDialog.vue';
-import { readAll, readPage, type Filter, type Home, type HomesQuery, type ListContext } from './homes.ts';
+import { readHomes, readPage, type Filter, type Home, type HomesQuery, type ListContext } from './homes.ts';
 import HomeTable from './HomeTable.vue';
 import ListMenu from './ListMenu.vue';
 import { useSelection } from './selection.ts';
@@ -120,7 +120,7 @@ function selectGroup(stairwell: Stairwell | undefined, isSelected: boolean): voi
   if (!next || !last || !isInGroup(last)) return;
 
   const place = stairwell?.building ? { building: stairwell.building } : {};
-  load(async () => selection.set((await readAll(path, { ...filter.value, ...place })).filter(isInGroup), isSelected));
+  load(async () => selection.set((await readHomes(path, { ...filter.value, ...place })).filter(isInGroup), isSelected));
 }
 
 /** A tick list has every flat, so each one can be marked in its own stairwell. */
@@ -137,7 +137,7 @@ const furtherFlats = computed(() => {
 
 const selectOwner = ({ number, others: [main] }: Schema<'VoterFlat'>, isSelected: boolean): void =>
   load(async () => {
-    const neighbours = await readAll(path, main?.building ? { building: main.building } : {});
+    const neighbours = await readHomes(path, main?.building ? { building: main.building } : {});
     const owners = neighbours.filter((home) => home.number === number);
     selection.set(owners, isSelected);
   });
@@ -145,9 +145,9 @@ const selectOwner = ({ number, others: [main] }: Schema<'VoterFlat'>, isSelected
 load(async () => {
   const { summary, mayPrint } = context;
   const isUnfiltered = Object.keys(filter.value).length === 0;
-  if (selection.isIncomplete()) selection.update(await readAll(path, {}));
+  if (selection.isIncomplete()) selection.update(await readHomes(path, {}));
   else if (mayPrint && summary.paper_only && summary.to_print.length > 0 && isUnfiltered)
-    selection.set(await readAll(path, { action: 'print_paper' }), true);
+    selection.set(await readHomes(path, { action: 'print_paper' }), true);
 });
 
 async function refresh(): Promise<void> {

@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { asRefused, useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { readProgress } from '../timeline/progress.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import HomeList from './HomeList.vue';
@@ -20,11 +20,11 @@ const place = usePlace();
 const overview = useQuery(async () => {
   const [progress, summary] = await Promise.all([
     readProgress(community, poll),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', { params: { path } })).catch(
-      (reason: unknown): undefined => {
+    api
+      .GET('/api/v1/communities/{community}/polls/{poll}/homes/summary', { params: { path } })
+      .catch((reason: unknown): undefined => {
         if (asRefused(reason).code !== 'voters_not_frozen') throw reason;
-      },
-    ),
+      }),
   ]);
   return { progress, summary };
 });

@@ -11,7 +11,7 @@ import QrCode from '../../base/QrCode.vue';
 import { toQueryString, useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import DropMenu from '../frame/DropMenu.vue';
 import { linkTo } from '../link.ts';
@@ -45,14 +45,14 @@ const issuer = useQuery(async () => {
   const isInTime = ['announced', 'open'].includes(place.poll.value?.state ?? '');
   if (!mayDeliver.value || !hasRole('chair') || !isInTime) return undefined;
 
-  return (await read(api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params: { path } }))).made_by;
+  return (await api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params: { path } })).made_by;
 });
 
 const { sending, problem, send } = useForm();
 const sheet = shallowRef<{ readonly html: string; readonly name: Bilingual }>();
 const showSheet = (name: Bilingual, load: () => Promise<{ data?: string }>): Promise<void> =>
   send(async () => {
-    sheet.value = { html: await read(load()), name };
+    sheet.value = { html: await load(), name };
   });
 
 function printList(): Promise<void> {
@@ -86,9 +86,9 @@ const save = (): Promise<void> =>
 
 const draftNotice = (): Promise<void> =>
   send(async () => {
-    const { notice } = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/doors/notice', { params: { path } }),
-    );
+    const { notice } = await api.POST('/api/v1/communities/{community}/polls/{poll}/doors/notice', {
+      params: { path },
+    });
     await router.push(linkTo(`notices/${notice}`, path.community, path.poll));
   });
 

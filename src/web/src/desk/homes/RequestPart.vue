@@ -6,7 +6,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { COLON, listed } from '../words.ts';
 import type { ListContext } from './homes.ts';
 import PhoneNumbers from './PhoneNumbers.vue';
@@ -27,7 +27,7 @@ const listMethods = (): (keyof typeof APPROVALS)[] =>
 
 const showContacts = (): Promise<void> =>
   send(async () => {
-    contacts.value = await read(api.POST(`${ROUTE}/look`, { params }));
+    contacts.value = await api.POST(`${ROUTE}/look`, { params });
   });
 
 const approve = (address: string, method: keyof typeof APPROVALS): Promise<void> =>

@@ -9,7 +9,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { issueMissingPapers, readBallots, suggestBoxNames } from '../papers/issue.ts';
 import { describePages, PRINT_TEXTS } from '../papers/print-words.ts';
@@ -48,8 +48,8 @@ const printSetup = useQuery(async () => {
   if (!context.mayPrint) return undefined;
 
   const [boxes, { pages }] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params: { path } })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/layout', { params: { path } })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params: { path } }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/papers/layout', { params: { path } }),
   ]);
   return { boxNames: suggestBoxNames({ details, boxes }), pages };
 });

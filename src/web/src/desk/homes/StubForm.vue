@@ -6,7 +6,7 @@ import { room } from '../../base/figures.ts';
 import { randomKey } from '../../base/form.ts';
 import { asRefused, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { PollPath } from '../papers/papers.ts';
 import { retractDelivery } from '../roll/slips.ts';
 import { quiet, tell } from '../told.ts';
@@ -29,9 +29,10 @@ const errorsBySerial = reactive(new Map<string, string>());
 async function send(body: { serial: string; how: Schema<'HandedHow'> }): Promise<void> {
   try {
     const params = { path, header: { 'Idempotency-Key': randomKey() } };
-    const { id, address, name } = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params, body }),
-    );
+    const { id, address, name } = await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', {
+      params,
+      body,
+    });
 
     errorsBySerial.delete(body.serial);
     tell(labelled(DELIVERY.recorded, `${t(room(address))} ${name}`), async () => {

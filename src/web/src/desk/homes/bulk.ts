@@ -3,7 +3,7 @@ import { randomKey } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
 import { isDone } from '../../doors/homes.ts';
 import { groupByStair } from '../../doors/stairs.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { Home, PollPath } from './homes.ts';
 
 /** The server's limits for one request. */
@@ -49,12 +49,10 @@ export async function recordDeliveries(
   const ids: string[] = [];
   for (let start = 0; start < homes.length; start += MAX_DELIVERIES) {
     const voters = homes.slice(start, start + MAX_DELIVERIES).map(({ number }) => number);
-    const { deliveries } = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/homes/deliveries', {
-        params: { path, header: { 'Idempotency-Key': randomKey() } },
-        body: { voters, ...details },
-      }),
-    );
+    const { deliveries } = await api.POST('/api/v1/communities/{community}/polls/{poll}/homes/deliveries', {
+      params: { path, header: { 'Idempotency-Key': randomKey() } },
+      body: { voters, ...details },
+    });
     ids.push(...deliveries);
   }
   return ids;

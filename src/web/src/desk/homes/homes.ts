@@ -1,9 +1,8 @@
 /** Loads the list of homes. The server decides each home's state and next action. */
 import type { paths } from '../../api/types.ts';
 import type { Page, Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api, readAll } from '../client.ts';
 import type { Role } from '../screen.ts';
-import { readWhole } from '../whole.ts';
 
 const ROUTE = '/api/v1/communities/{community}/polls/{poll}/homes';
 
@@ -25,9 +24,8 @@ export interface ListContext {
 }
 
 export const readPage = (path: PollPath, query: HomesQuery): Promise<Page<Home>> =>
-  read(api.GET(ROUTE, { params: { path, query } }));
+  api.GET(ROUTE, { params: { path, query } });
 
-export const readAll = (path: PollPath, query: HomesQuery): Promise<Home[]> =>
-  readWhole((cursor) => readPage(path, { ...query, limit: 200, ...(cursor && { cursor }) }));
+export const readHomes = (path: PollPath, query: HomesQuery): Promise<Home[]> => readAll(ROUTE, { path, query });
 
 export const isPostal = ({ requests = [] }: Home): boolean => requests.some((request) => request.has_address);

@@ -7,7 +7,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import type { DraftImport } from './draft-import.ts';
@@ -24,7 +24,7 @@ const { path } = draft;
 const open = ref(unknown);
 const sheets = useQuery(
   async () =>
-    (await read(api.GET('/api/v1/communities/{community}/roll/imports/{import}/columns', { params: { path } }))).sheets,
+    (await api.GET('/api/v1/communities/{community}/roll/imports/{import}/columns', { params: { path } })).sheets,
 );
 
 type Column = Schema<'SampledColumn'>;
@@ -60,12 +60,10 @@ const save = (): Promise<void> =>
     }
 
     await draft.change((header) =>
-      readVersion(
-        api.PUT('/api/v1/communities/{community}/roll/imports/{import}/columns', {
-          params: { path, header },
-          body: { columns },
-        }),
-      ),
+      versioned.PUT('/api/v1/communities/{community}/roll/imports/{import}/columns', {
+        params: { path, header },
+        body: { columns },
+      }),
     );
 
     await sheets.again();

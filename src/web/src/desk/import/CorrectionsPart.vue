@@ -6,18 +6,16 @@ import { count } from '../../base/figures.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ImportPath } from './draft-import.ts';
 import { COLUMNS, REPAIRS, TEXTS } from './words.ts';
 
 const { path, corrected } = defineProps<{ path: ImportPath; corrected: number }>();
 const open = ref(false);
 const loadPage = (cursor: string | undefined) =>
-  read(
-    api.GET('/api/v1/communities/{community}/roll/imports/{import}/corrections', {
-      params: { path, query: { names: true, ...(cursor !== undefined && { cursor }) } },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/roll/imports/{import}/corrections', {
+    params: { path, query: { names: true, ...(cursor !== undefined && { cursor }) } },
+  });
 const toggle = (event: Event): void => void (open.value = (event.target as HTMLDetailsElement).open);
 const describeCount = (): string =>
   t(bilingual(`${count(corrected)} 处写法`, `${count(corrected)} cell${corrected === 1 ? '' : 's'}`));

@@ -8,7 +8,7 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import type { RowOf, Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { quiet } from '../told.ts';
 import type { DraftImport } from './draft-import.ts';
 import { describeDecidedRows, questionOf } from './causes.ts';
@@ -23,14 +23,12 @@ const expandedId = ref('');
 const { sending, problem, send } = useForm();
 
 const page = (of?: string) => (cursor: string | undefined) =>
-  read(
-    api.GET('/api/v1/communities/{community}/roll/imports/{import}/decisions', {
-      params: {
-        path,
-        query: { names: true, ...(of !== undefined && { of }), ...(cursor !== undefined && { cursor }) },
-      },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/roll/imports/{import}/decisions', {
+    params: {
+      path,
+      query: { names: true, ...(of !== undefined && { of }), ...(cursor !== undefined && { cursor }) },
+    },
+  });
 const undo = (decision: string): Promise<void> =>
   send(async () => {
     await draft.undo(decision);

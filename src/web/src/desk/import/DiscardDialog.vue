@@ -3,7 +3,7 @@
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../words.ts';
 import type { ImportPath } from './draft-import.ts';
@@ -15,14 +15,12 @@ const { sending, problem, send } = useForm();
 
 const discard = (): Promise<void> =>
   send(async () => {
-    const { version } = await readVersion(
-      api.GET('/api/v1/communities/{community}/roll/imports/{import}', { params: { path } }),
-    );
-    await read(
-      api.DELETE('/api/v1/communities/{community}/roll/imports/{import}', {
-        params: { path, header: { 'If-Match': version } },
-      }),
-    );
+    const { version } = await versioned.GET('/api/v1/communities/{community}/roll/imports/{import}', {
+      params: { path },
+    });
+    await api.DELETE('/api/v1/communities/{community}/roll/imports/{import}', {
+      params: { path, header: { 'If-Match': version } },
+    });
     emit('done');
   });
 </script>

@@ -6,7 +6,7 @@ import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { HIDDEN_NUMBER } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
 import { TEXTS } from './words.ts';
@@ -36,7 +36,7 @@ const describeHeld = (rows: number) =>
   );
 
 const words = useQuery(async () => {
-  const known = await read(api.GET('/api/v1/communities/{community}/roll/words', { params: { path: { community } } }));
+  const known = await api.GET('/api/v1/communities/{community}/roll/words', { params: { path: { community } } });
   return known.words.filter((entry) => entry.import !== draft.path.import);
 });
 const meaningOf = ({ word, meaning }: Schema<'RollWord'>): Bilingual =>
@@ -50,9 +50,7 @@ const meaningOf = ({ word, meaning }: Schema<'RollWord'>): Bilingual =>
 const { sending, problem, send } = useForm();
 const forget = (word: string): Promise<void> =>
   send(async () => {
-    await read(
-      api.DELETE('/api/v1/communities/{community}/roll/words/{word}', { params: { path: { community, word } } }),
-    );
+    await api.DELETE('/api/v1/communities/{community}/roll/words/{word}', { params: { path: { community, word } } });
     await Promise.all([words.again(), draft.query.again()]);
   });
 </script>

@@ -6,7 +6,7 @@ import { computed, nextTick, reactive, ref, shallowRef, useId, useTemplateRef, w
 import { count } from '../../base/figures.ts';
 import { asRefused, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useKeys } from '../keys.ts';
 import { nameOf, questionOf, typed } from './causes.ts';
 import type { ImportPath } from './draft-import.ts';
@@ -117,9 +117,10 @@ async function loadWholeRow(): Promise<void> {
   const { question } = asked;
   try {
     const body = { table: question.table, line: question.line };
-    const fullRow = await read(
-      api.POST('/api/v1/communities/{community}/roll/imports/{import}/rows/look', { params: { path }, body }),
-    );
+    const fullRow = await api.POST('/api/v1/communities/{community}/roll/imports/{import}/rows/look', {
+      params: { path },
+      body,
+    });
     if (question === asked.question) cells.value = fullRow.cells;
   } catch (reason) {
     const { message } = asRefused(reason);

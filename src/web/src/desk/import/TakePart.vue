@@ -8,9 +8,8 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, readAll, versioned } from '../client.ts';
 import EffectsNote from '../parts/EffectsNote.vue';
-import { readWhole } from '../whole.ts';
 import { usePlace } from '../work.ts';
 import { describeDecidedRows } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
@@ -32,26 +31,18 @@ const { draft, done } = defineProps<{
 
 const { path } = draft;
 const page = (kind?: Kind) => (cursor?: string) =>
-  read(
-    api.GET('/api/v1/communities/{community}/roll/imports/{import}/changes', {
-      params: {
-        path,
-        query: { ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) },
-      },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/roll/imports/{import}/changes', {
+    params: {
+      path,
+      query: { ...(kind ? { kind } : { limit: 1 }), ...(cursor !== undefined && { cursor }) },
+    },
+  });
 const changes = useQuery(() => page()());
 
 /** The decisions that may have removed a flat's only row. */
 const exclusions = useQuery(async () => {
   if (!draft.query.value?.upload.preview?.left_out) return [];
-  const decisions = await readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/roll/imports/{import}/decisions', {
-        params: { path, query: { limit: 200, ...(cursor !== undefined && { cursor }) } },
-      }),
-    ),
-  );
+  const decisions = await readAll('/api/v1/communities/{community}/roll/imports/{import}/decisions', { path });
   return decisions.filter(
     ({ actions, reason = '' }) => actions.some(({ action }) => action === 'leave_out') && !reason.endsWith(FLAT_STAYS),
   );
@@ -108,9 +99,10 @@ const applyImport = (): Promise<void> =>
 
     try {
       const result = await draft.change((header) =>
-        readVersion(
-          api.POST('/api/v1/communities/{community}/roll/imports/{import}/take', { params: { path, header }, body }),
-        ),
+        versioned.POST('/api/v1/communities/{community}/roll/imports/{import}/take', {
+          params: { path, header },
+          body,
+        }),
       );
       done(result.version);
     } catch (reason) {

@@ -8,10 +8,9 @@ import { useQuery, type RowOf } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { readAll } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
-import { readWhole } from '../whole.ts';
 import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
 import DiscardDialog from './DiscardDialog.vue';
 import FilePicker from './FilePicker.vue';
@@ -29,15 +28,7 @@ const mayInviteOwners = computed(() => {
   return isRollMissing && mayDecide.value && hasPublicAddress() && !context.community.value?.rehearsal_of;
 });
 
-const imports = useQuery(() =>
-  readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/roll/imports', {
-        params: { path: { community }, query: { limit: 200, ...(cursor !== undefined && { cursor }) } },
-      }),
-    ),
-  ),
-);
+const imports = useQuery(() => readAll('/api/v1/communities/{community}/roll/imports', { path: { community } }));
 const unfinishedImports = computed(() => imports.value?.filter((entry) => entry.state === 'open').reverse() ?? []);
 
 const { sending, problem, key, send } = useForm();

@@ -1,7 +1,7 @@
 /** Loads the state of one import, and sends changes against the last loaded version. */
 import { Refused } from '../../base/api.ts';
 import { useQuery, type Query, type Schema } from '../../base/query.ts';
-import { api, read, readVersion, type Versioned } from '../client.ts';
+import { api, versioned, type Versioned } from '../client.ts';
 
 export interface ImportPath {
   readonly community: string;
@@ -25,11 +25,9 @@ export interface DraftImport {
 
 async function loadCauses(path: ImportPath): Promise<Schema<'ImportCauses'> | undefined> {
   try {
-    return await read(
-      api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes', {
-        params: { path, query: { names: true } },
-      }),
-    );
+    return await api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes', {
+      params: { path, query: { names: true } },
+    });
   } catch (reason) {
     if (reason instanceof Refused && reason.code === 'import_ended') return undefined;
     throw reason;
@@ -40,7 +38,7 @@ export function useDraftImport(path: ImportPath): DraftImport {
   let version = '';
   const query = useQuery(async () => {
     const [upload, causes] = await Promise.all([
-      readVersion(api.GET('/api/v1/communities/{community}/roll/imports/{import}', { params: { path } })),
+      versioned.GET('/api/v1/communities/{community}/roll/imports/{import}', { params: { path } }),
       loadCauses(path),
     ]);
     ({ version } = upload);
@@ -65,11 +63,9 @@ export function useDraftImport(path: ImportPath): DraftImport {
     change,
     undo: (decision) =>
       change((header) =>
-        readVersion(
-          api.DELETE('/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}', {
-            params: { path: { ...path, decision }, header },
-          }),
-        ),
+        versioned.DELETE('/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}', {
+          params: { path: { ...path, decision }, header },
+        }),
       ),
   };
 }

@@ -1,6 +1,6 @@
 /** Uploads roll files and completed question workbooks. */
 import type { Schema } from '../../base/query.ts';
-import { api, readVersion, type Versioned } from '../client.ts';
+import { fileBody, versioned, type Versioned } from '../client.ts';
 import type { ImportPath } from './draft-import.ts';
 
 /** The file extensions offered in the picker. The server detects the format from the content. */
@@ -9,23 +9,16 @@ export const SHEETS = '.xlsx,.xls,.et,.csv,.txt,.docx,.htm,.html';
 /** The names of files uploaded in this tab, keyed by import id. They are not sent to the server. */
 export const fileNames = new Map<string, string>();
 
-const BINARY_HEADERS = { 'Content-Type': 'application/octet-stream' };
-
 /** Starts an import. */
 export const sendRoll = (
   community: string,
   file: File,
   header: Readonly<Record<string, string>>,
 ): Promise<Versioned<Schema<'RollImport'>>> =>
-  readVersion(
-    api.POST('/api/v1/communities/{community}/roll/imports', {
-      params: { path: { community }, header },
-      headers: BINARY_HEADERS,
-      // The generated types describe a binary body as a string.
-      body: '',
-      bodySerializer: () => file,
-    }),
-  );
+  versioned.POST('/api/v1/communities/{community}/roll/imports', {
+    params: { path: { community }, header },
+    ...fileBody(file),
+  });
 
 /** Uploads the completed question workbook. */
 export const sendAnswers = (
@@ -33,11 +26,7 @@ export const sendAnswers = (
   file: File,
   header: { 'If-Match': string },
 ): Promise<Versioned<Schema<'RowsDecided'>>> =>
-  readVersion(
-    api.POST('/api/v1/communities/{community}/roll/imports/{import}/answers', {
-      params: { path, header },
-      headers: BINARY_HEADERS,
-      body: '',
-      bodySerializer: () => file,
-    }),
-  );
+  versioned.POST('/api/v1/communities/{community}/roll/imports/{import}/answers', {
+    params: { path, header },
+    ...fileBody(file),
+  });

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type Shal
 import { count } from '../../base/figures.ts';
 import { asRefused, type Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { quiet, tell } from '../told.ts';
 import { nameOf, rankOf } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
@@ -96,9 +96,9 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
 
     const query = { names: true, cause: cause.id, skip: cause.id === position.value.cause ? position.value.skip : 0 };
     try {
-      const question = await read(
-        api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes/question', { params: { path, query } }),
-      );
+      const question = await api.GET('/api/v1/communities/{community}/roll/imports/{import}/causes/question', {
+        params: { path, query },
+      });
       if (requestId === latestRequestId) current.value = { cause, question };
     } catch (reason) {
       if (requestId === latestRequestId) showError(reason);
@@ -141,23 +141,19 @@ export function useQueue({ path, query: importQuery, change, undo }: DraftImport
         reason: reason || recordAnswer(cause, question, option.answer),
       };
       return change((header) =>
-        readVersion(
-          api.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/answers', {
-            params: { path, header },
-            body,
-          }),
-        ),
+        versioned.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/answers', {
+          params: { path, header },
+          body,
+        }),
       );
     }
 
     const body = { cause: cause.id, actions, reason, ...(!isForAll && { rows: [{ table, line }] }) };
     return change((header) =>
-      readVersion(
-        api.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/decisions', {
-          params: { path, header },
-          body,
-        }),
-      ),
+      versioned.POST('/api/v1/communities/{community}/roll/imports/{import}/causes/decisions', {
+        params: { path, header },
+        body,
+      }),
     );
   }
 

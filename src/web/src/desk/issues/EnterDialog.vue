@@ -7,7 +7,7 @@ import SharedDetailsField from '../../community/issues/SharedDetailsField.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { ON_PAPER, TEXTS as OBJECTION } from '../objections/words.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
@@ -21,13 +21,11 @@ const sharedDetails = ref<PersonalDetail[]>([]);
 
 async function submit(key: Form['key']): Promise<void> {
   const body = { ...readStatement(statement), shares: sharedDetails.value, ...(list && { list }) };
-  const { number } = await read(
-    api.POST('/api/v1/public/communities/{community}/issues', {
-      params: { path: { community } },
-      headers: key(body),
-      body,
-    }),
-  );
+  const { number } = await api.POST('/api/v1/public/communities/{community}/issues', {
+    params: { path: { community } },
+    headers: key(body),
+    body,
+  });
 
   emit('done');
   tell(

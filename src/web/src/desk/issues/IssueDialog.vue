@@ -15,7 +15,7 @@ import { PARTIES, PERSONAL_DETAILS, TEXTS as PUBLIC } from '../../community/issu
 import { bilingual, t } from '../../i18n/index.ts';
 import { W as FORM } from '../../public/objections/words.ts';
 import { day } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { byDay, citeLaw } from '../law.ts';
 import NewsButton from '../news/NewsButton.vue';
@@ -41,23 +41,19 @@ const isChairOrMember = !isCompany && isInGroup(usePlace().community.value);
 /** The property company loses access once the issue is closed. */
 const canHandle = !isCompany || issue.state !== 'closed';
 const details = useQuery(async () =>
-  canHandle ? read(api.POST('/api/v1/communities/{community}/issues/{issue}/look', { params: { path } })) : null,
+  canHandle ? api.POST('/api/v1/communities/{community}/issues/{issue}/look', { params: { path } }) : null,
 );
 
 /** The latest version of the issue that was loaded from the service. */
 const currentIssue = shallowRef(issue);
 const reloadIssue = async (): Promise<void> =>
-  void (currentIssue.value = await read(
-    api.GET('/api/v1/communities/{community}/issues/{issue}', { params: { path } }),
-  ));
+  void (currentIssue.value = await api.GET('/api/v1/communities/{community}/issues/{issue}', { params: { path } }));
 const close = (): void => emit('close', currentIssue.value !== issue);
 
 const approval = useForm();
 const approve = (reply: number): Promise<void> =>
   approval.send(async () => {
-    await read(
-      api.POST('/api/v1/communities/{community}/issues/{issue}/approvals', { params: { path }, body: { reply } }),
-    );
+    await api.POST('/api/v1/communities/{community}/issues/{issue}/approvals', { params: { path }, body: { reply } });
     await reloadIssue();
   });
 
@@ -146,12 +142,10 @@ async function saveAssignment(): Promise<void> {
   if (body.summary === summary && body.party === party && body.due === due) return;
 
   try {
-    currentIssue.value = await read(
-      api.PUT('/api/v1/communities/{community}/issues/{issue}/assignment', {
-        params: { path, header: { 'If-Match': `"${version}"` } },
-        body,
-      }),
-    );
+    currentIssue.value = await api.PUT('/api/v1/communities/{community}/issues/{issue}/assignment', {
+      params: { path, header: { 'If-Match': `"${version}"` } },
+      body,
+    });
   } catch (reason) {
     if (!(reason instanceof Refused && reason.code === 'stale')) throw reason;
     await reloadIssue();
@@ -180,12 +174,10 @@ const publish = (): Promise<void> =>
     if (!isCompany) await saveAssignment();
     if (sendsReply) {
       const body = { text: fields.text.trim(), closes: fields.closes, ...(!isCompany && { party: fields.speaker }) };
-      await read(
-        api.POST('/api/v1/communities/{community}/issues/{issue}/replies', {
-          params: { path, header: key(body) },
-          body,
-        }),
-      );
+      await api.POST('/api/v1/communities/{community}/issues/{issue}/replies', {
+        params: { path, header: key(body) },
+        body,
+      });
     }
 
     clear();

@@ -8,7 +8,7 @@ import StateTag from '../../community/issues/StateTag.vue';
 import { PARTIES, TEXTS as PUBLIC } from '../../community/issues/words.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { TEXTS as OBJECTION } from '../objections/words.ts';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
@@ -27,9 +27,7 @@ const emit = defineEmits<{ counted: [Schema<'IssueFigures'>] }>();
 const showsClosed = ref(false);
 async function loadPage(cursor: string | undefined): Promise<Schema<'HandledIssues'>> {
   const query = { ...(list ? { list } : { closed: showsClosed.value }), ...(cursor && { cursor }) };
-  const response = await read(
-    api.GET('/api/v1/communities/{community}/issues', { params: { path: { community }, query } }),
-  );
+  const response = await api.GET('/api/v1/communities/{community}/issues', { params: { path: { community }, query } });
   emit('counted', response.count);
   return response;
 }

@@ -3,7 +3,7 @@
  * a new poll.
  */
 import type { Petition } from '../../base/petition.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 export type FollowUpKind = 'meeting' | 'list' | 'poll';
 
@@ -27,7 +27,7 @@ let pendingFollowUp: { readonly kind: FollowUpKind; readonly followUp: FollowUp 
 export function startIssueFollowUp(kind: FollowUpKind, community: string, issue: number, title: string): void {
   const params = { path: { community, issue } };
   const post = (id: string): Promise<unknown> =>
-    read(api.POST('/api/v1/communities/{community}/issues/{issue}/links', { params, body: { kind, id } }));
+    api.POST('/api/v1/communities/{community}/issues/{issue}/links', { params, body: { kind, id } });
   async function link(id: string): Promise<void> {
     await post(id)
       .catch(() => post(id))

@@ -12,7 +12,7 @@ import { answerSaid } from '../../vote/asks.ts';
 import { TEXTS as ITEM } from '../../vote/parts/item-words.ts';
 import { W as VOTE_TEXTS } from '../../vote/words.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { TEXTS as SCOPE } from '../scope/words.ts';
 import { linkTo } from '../link.ts';
 import './items.css';
@@ -24,8 +24,8 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
 const ballotQuery = useQuery(async () => {
   const [pollDetails, { rules }] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params }),
   ]);
 
   const revoteRule = rules.find(({ key }) => key === 'revote')?.value;

@@ -4,7 +4,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read, readVersion, type Versioned } from '../client.ts';
+import { api, versioned, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { sourceOf, useEdition } from '../parts/edition.ts';
@@ -33,7 +33,7 @@ const listLines = ({ name, phone, place, hours, boxes }: Fields): string[] =>
 const initialFields = fieldsOf(own.value);
 const draft = useDraft(`poll/${poll}/contact`, { ...initialFields, from: sourceOf(initialFields) });
 const { theirs, save, take } = useEdition(toVersionedFields(own), draft.fields, async () =>
-  toVersionedFields(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))),
+  toVersionedFields(await versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
 );
 
 async function saveContact(): Promise<void> {
@@ -53,12 +53,10 @@ async function saveContact(): Promise<void> {
   };
 
   await save(async (version) => {
-    await read(
-      api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
-        params: { path, header: { 'If-Match': version } },
-        body,
-      }),
-    );
+    await api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
+      params: { path, header: { 'If-Match': version } },
+      body,
+    });
     return undefined;
   });
 

@@ -6,7 +6,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read, readVersion, type Versioned } from '../client.ts';
+import { api, versioned, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import { sourceOf, useEdition } from '../parts/edition.ts';
@@ -41,7 +41,7 @@ const draft = useDraft<PollText & { from: string }>(`poll/${poll}/items`, {
   from: sourceOf(initialText),
 });
 const { theirs, save, take } = useEdition(toVersionedText(own), draft.fields, async () =>
-  toVersionedText(await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))),
+  toVersionedText(await versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
 );
 const { sending, problem, wrong, send } = useForm();
 
@@ -67,12 +67,10 @@ const saveChanges = (): Promise<void> =>
   send(async () => {
     const body = bodyOf(draft.fields);
     await save(async (version) => {
-      await read(
-        api.PUT('/api/v1/communities/{community}/polls/{poll}', {
-          params: { path, header: { 'If-Match': version } },
-          body,
-        }),
-      );
+      await api.PUT('/api/v1/communities/{community}/polls/{poll}', {
+        params: { path, header: { 'If-Match': version } },
+        body,
+      });
       return undefined;
     });
 

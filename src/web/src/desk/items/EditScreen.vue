@@ -3,7 +3,7 @@
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { findPlace, loadPlaces } from '../office/places.ts';
 import EditForm from './EditForm.vue';
 import { readCommitteeLimits } from './rules.ts';
@@ -13,8 +13,8 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
 const pollQuery = useQuery(async () => {
   const [own, { id, rules }, places] = await Promise.all([
-    readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
+    versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params }),
     loadPlaces(),
   ]);
   return { own, limits: readCommitteeLimits(rules, findPlace(places, id)) };

@@ -12,7 +12,7 @@ import { hasPublicAddress, hasSms } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { describePrintedCopies } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { hasParts } from '../scope/scope.ts';
 import SharesCard from '../scope/SharesCard.vue';
 import { TEXTS as SCOPE } from '../scope/words.ts';
@@ -45,9 +45,7 @@ const canEdit = computed(() => isInGroup(context.community.value));
 async function loadCandidateWarnings({ state }: Schema<'Poll'>): Promise<readonly Schema<'WarningShown'>[]> {
   if (state !== 'nominating' || !(canEdit.value || roles.value.includes('supervisor'))) return [];
 
-  const { groups, warnings } = await read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params }),
-  );
+  const { groups, warnings } = await api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params });
   return groups.length > 0 ? warnings : [];
 }
 
@@ -58,14 +56,14 @@ async function needsScopeWarning({ state, extent, items }: Schema<'Poll'>): Prom
   if (!canEdit.value && !roles.value.includes('supervisor')) return false;
 
   return hasParts(
-    (await read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } }))).items,
+    (await api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } })).items,
   );
 }
 
 const screenQuery = useQuery(async () => {
   const [own, { rules }] = await Promise.all([
-    readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
+    versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params }),
   ]);
   return {
     own,

@@ -11,7 +11,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { takeFollowUp } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
@@ -57,7 +57,7 @@ const firstAssemblyPoll = computed((): PollText => {
 async function loadLimits(inherited: Schema<'EstateRules'> | undefined): Promise<CommitteeLimits> {
   const params = { path: { community } };
   const [{ effective }, places] = await Promise.all([
-    inherited ?? read(api.GET('/api/v1/communities/{community}/rules', { params })),
+    inherited ?? api.GET('/api/v1/communities/{community}/rules', { params }),
     loadPlaces(),
   ]);
   return readCommitteeLimits(effective.rules, findPlace(places, effective.id));
@@ -67,8 +67,7 @@ const history = useQuery(async () => {
   const polls = await listPolls(community);
   const last = polls.filter(({ state }) => state !== 'draft' && state !== 'cancelled').pop()?.id;
   const hasCommittee =
-    (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items.length >
-    0;
+    (await api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } })).items.length > 0;
   const handover = last ? await readHandover(community, last) : undefined;
 
   // A community with a published poll or a committee has already started its first assembly.
@@ -191,14 +190,12 @@ const create = (text: PollText): Promise<void> =>
     };
     const poll = history.value?.last;
     const header = key(body);
-    const created = await read(
-      poll
-        ? api.POST('/api/v1/communities/{community}/polls/{poll}/next', {
-            params: { path: { community, poll }, header },
-            body,
-          })
-        : api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header }, body }),
-    );
+    const created = await (poll
+      ? api.POST('/api/v1/communities/{community}/polls/{poll}/next', {
+          params: { path: { community, poll }, header },
+          body,
+        })
+      : api.POST('/api/v1/communities/{community}/polls', { params: { path: { community }, header }, body }));
 
     // Ignore a failure here, because the poll already exists and its screen will ask for the missing contact.
     if (needsContact.value)

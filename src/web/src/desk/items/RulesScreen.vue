@@ -11,7 +11,7 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { ELECTION_KEYS, KEYS } from '../../public/items/words.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import CommunityRulesCard from '../next-vote/CommunityRulesCard.vue';
 import { findPlace, loadPlaces } from '../office/places.ts';
@@ -31,8 +31,8 @@ const path = { community, poll };
 const context = usePlace();
 const rulesQuery = useQuery(async () => {
   const [versionedPoll, { id, name, rules }, places] = await Promise.all([
-    readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params: { path } })),
+    versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params: { path } }),
     loadPlaces(),
   ]);
   return {
@@ -77,7 +77,7 @@ const listChoices = (rules: readonly Rule[]): Schema<'Variant'>[] =>
 const saveRules = async (rules: readonly Rule[]): Promise<void> => {
   const changes = listChoices(rules);
   const params = { path, header: { 'If-Match': rulesQuery.value?.version ?? '' } };
-  await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/rules', { params, body: { changes } }));
+  await api.PUT('/api/v1/communities/{community}/polls/{poll}/rules', { params, body: { changes } });
   await rulesQuery.again();
 };
 

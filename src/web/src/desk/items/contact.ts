@@ -2,7 +2,7 @@
 import { Refused } from '../../base/api.ts';
 import { t } from '../../i18n/index.ts';
 import { isMistypedPhone } from '../../public/objections/phone.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { TEXTS } from './words.ts';
 
 export interface Helper {
@@ -19,18 +19,14 @@ export async function saveHelper(
   path: { community: string; poll: string },
   { name, phone, place }: Helper,
 ): Promise<void> {
-  const { value, version } = await readVersion(
-    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
-  );
+  const { value, version } = await versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } });
   if (value.contact) return;
 
   const body = { name: name.trim(), phone: phone.trim(), place: place.trim(), boxes: [place.trim()] };
-  await read(
-    api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
-      params: { path, header: { 'If-Match': version } },
-      body,
-    }),
-  );
+  await api.PUT('/api/v1/communities/{community}/polls/{poll}/contact', {
+    params: { path, header: { 'If-Match': version } },
+    body,
+  });
 }
 
 /** Short hotline numbers such as 12345 and 962121 are valid for a contact, though not for an owner. */

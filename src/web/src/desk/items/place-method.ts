@@ -1,7 +1,7 @@
 /** The voting method that a community's place and this service call for. */
 import type { Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { findChosenPlace } from '../office/place-choice.ts';
 import { loadPlaces } from '../office/places.ts';
 
@@ -12,7 +12,7 @@ export const limitToReachableMethod = (): VotingMethod => (hasPublicAddress() ? 
 
 export async function expectsSignedBallots(community: string): Promise<boolean> {
   const [{ rules, unsupported_place: unsupportedPlace = null }, places] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}', { params: { path: { community } } })),
+    api.GET('/api/v1/communities/{community}', { params: { path: { community } } }),
     loadPlaces(),
   ]);
   return findChosenPlace(places, { rules, unsupportedPlace })?.ballot.law === 'signed';

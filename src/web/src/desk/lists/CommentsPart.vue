@@ -9,7 +9,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type RowOf } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import NewsButton from '../news/NewsButton.vue';
 import { describeCommentAnswers } from '../news/texts.ts';
 import FormDialog from '../parts/FormDialog.vue';
@@ -22,7 +22,7 @@ type Comment = RowOf<'/api/v1/communities/{community}/lists/{list}/comments'>;
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean }>();
 const commentsQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } })),
+  api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } }),
 );
 const comments = computed(() =>
   [...(commentsQuery.value?.items ?? [])].sort((first, second) => (first.paragraph ?? 0) - (second.paragraph ?? 0)),

@@ -9,7 +9,7 @@ import { isShared } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { findGaps } from '../next-vote/leftovers.ts';
 import ReasonDialog from '../roll/ReasonDialog.vue';
@@ -29,7 +29,7 @@ const router = useRouter();
 const hasPlaceholders = computed(() => findGaps(list.text).length > 0);
 
 const listsQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community: path.community } } })),
+  api.GET('/api/v1/communities/{community}/lists', { params: { path: { community: path.community } } }),
 );
 const isOverlappingVote = (other: Pick<NamedList, 'purpose' | 'state' | 'extent'>): boolean =>
   other.purpose === 'signed_vote' && ['published', 'open'].includes(other.state) && overlap(other.extent, list.extent);

@@ -12,7 +12,7 @@ import { useQuery } from '../../base/query.ts';
 import { describeMajority } from '../../community/lists/words.ts';
 import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { requiresCommunityVote } from '../scope/scope.ts';
 import ScopePicker from '../scope/ScopePicker.vue';
@@ -54,7 +54,7 @@ const defaultsQuery = useQuery(async () => {
     return { version: storedList.version, convener: storedList.convener };
   }
 
-  const terms = await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }));
+  const terms = await api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } });
   return {
     version: 0,
     convener: terms.items.some((term) => !term.has_ended)
@@ -85,18 +85,13 @@ const save = (): Promise<void> =>
   send(async () => {
     const body = toRequestBody({ ...fields, convener: convener.value });
     const header = { 'If-Match': `"${defaultsQuery.value?.version}"` };
-    const savedList = await read(
-      list
-        ? api.PUT('/api/v1/communities/{community}/lists/{list}', {
-            params: { path: { community, list }, header },
-            body,
-          })
-        : api.POST('/api/v1/communities/{community}/lists', {
-            params: { path: { community } },
-            headers: key(body),
-            body,
-          }),
-    );
+    const savedList = await (list
+      ? api.PUT('/api/v1/communities/{community}/lists/{list}', { params: { path: { community, list }, header }, body })
+      : api.POST('/api/v1/communities/{community}/lists', {
+          params: { path: { community } },
+          headers: key(body),
+          body,
+        }));
 
     await sourceIssue?.link(savedList.id);
     await router.replace(linkTo(`lists/${savedList.id}`, community));

@@ -6,7 +6,7 @@ import { useRouter } from 'vue-router';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { saveDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
@@ -22,7 +22,7 @@ const { community } = defineProps<{ community: string }>();
 const context = usePlace();
 const router = useRouter();
 const listsQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } } })),
+  api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } } }),
 );
 const findLists = (states: readonly NamedList['state'][]): NamedList[] =>
   listsQuery.value?.items.filter(({ state }) => states.includes(state)) ?? [];

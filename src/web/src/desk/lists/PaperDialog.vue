@@ -11,7 +11,7 @@ import { toOptions } from '../../community/lists/answers.ts';
 import QuestionField from '../../community/lists/QuestionField.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
-import { api, read } from '../client.ts';
+import { api, fileBody } from '../client.ts';
 import { SCANS } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../words.ts';
@@ -110,15 +110,10 @@ async function uploadScan(file: File): Promise<string> {
   if (scanId) return scanId;
 
   const content = await prepared(file, SCAN_SIDE_PIXELS);
-  const headers = { 'Content-Type': 'application/octet-stream' };
-  const scan = await read(
-    api.POST('/api/v1/communities/{community}/lists/{list}/scans', {
-      params: { path },
-      headers,
-      body: '',
-      bodySerializer: () => content,
-    }),
-  );
+  const scan = await api.POST('/api/v1/communities/{community}/lists/{list}/scans', {
+    params: { path },
+    ...fileBody(content),
+  });
 
   scanIds.set(file, scan.id);
   return scan.id;
@@ -159,8 +154,9 @@ const submitForm = (): Promise<void> =>
       at: findSigningTime(day.value, list),
     };
     const body = { id: fields.line, voter: signer.voter, corrects: fields.corrects, ...evidence, ...readAnswers() };
-    const { counts: isCounted, told: isOwnerNotified } = await read(
-      api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params: { path }, body }),
+    const { counts: isCounted, told: isOwnerNotified } = await api.POST(
+      '/api/v1/communities/{community}/lists/{list}/lines',
+      { params: { path }, body },
     );
 
     const summary = fields.withdraws ? t(RESPONSE_STATES.withdrawal) : formatChoices(list, readChoices());

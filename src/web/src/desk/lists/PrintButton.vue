@@ -2,7 +2,7 @@
 /** Downloads a list's notice, paper form or table, and shows it for printing. */
 import { nextTick, shallowRef, useTemplateRef } from 'vue';
 import { useForm } from '../../base/form.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import SheetView from '../parts/SheetView.vue';
 import type { ListPath } from './list.ts';
 
@@ -16,12 +16,10 @@ const html = shallowRef<string>();
 const { sending, problem, send } = useForm();
 const showSheet = (): Promise<void> =>
   send(async () => {
-    html.value = await read(
-      api.GET('/api/v1/communities/{community}/lists/{list}/sheets/{sheet}', {
-        params: { path: { ...path, sheet } },
-        parseAs: 'text',
-      }),
-    );
+    html.value = await api.GET('/api/v1/communities/{community}/lists/{list}/sheets/{sheet}', {
+      params: { path: { ...path, sheet } },
+      parseAs: 'text',
+    });
   });
 async function close(): Promise<void> {
   html.value = undefined;

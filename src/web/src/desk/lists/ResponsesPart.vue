@@ -7,7 +7,7 @@ import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, download, read } from '../client.ts';
+import { api, download } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { labelled } from '../words.ts';
 import { formatUnits } from './households.ts';
@@ -16,7 +16,7 @@ import { describeSigning, formatChoices, MARK_LABELS, RESPONSE_STATES, TEXTS } f
 
 const { path } = defineProps<{ path: ListPath; list: NamedList }>();
 const responsesQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/lists/{list}/lines', { params: { path } })),
+  api.GET('/api/v1/communities/{community}/lists/{list}/lines', { params: { path } }),
 );
 
 const { sending, problem, send } = useForm();

@@ -7,7 +7,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { describeMajority } from '../../community/lists/words.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import ReasonDialog from '../roll/ReasonDialog.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
@@ -29,8 +29,8 @@ const { path, list, onChanged } = defineProps<{
 }>();
 const progressQuery = useQuery(async () => {
   const [totals, { items }] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/lists/{list}/progress', { params: { path } })),
-    read(api.GET('/api/v1/communities/{community}/lists/{list}/households', { params: { path } })),
+    api.GET('/api/v1/communities/{community}/lists/{list}/progress', { params: { path } }),
+    api.GET('/api/v1/communities/{community}/lists/{list}/households', { params: { path } }),
   ]);
   return { totals, households: items };
 });

@@ -10,7 +10,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Answer } from '../../base/query.ts';
 import { shares } from '../../base/shares.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
 import VerdictCard from '../term/VerdictCard.vue';
@@ -33,7 +33,7 @@ const flats = ref<Flat[]>([]);
 const sharesQuery = useQuery(async () => {
   const [list, plan] = await Promise.all([
     readList(path),
-    read(api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } })),
+    api.GET('/api/v1/communities/{community}/lists/{list}/shares', { params: { path } }),
   ]);
 
   amount.value = plan.published?.amount ?? plan.suggested_amount ?? null;

@@ -9,7 +9,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { describeObjectionCounts } from '../../community/issues/issue.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { work } from '../work.ts';
 import type { ListPath, Totals } from './list.ts';
@@ -25,11 +25,9 @@ const VERDICTS: Readonly<Record<Verdict, Bilingual>> = {
 };
 
 const objectionsQuery = useQuery(() =>
-  read(
-    api.GET('/api/v1/communities/{community}/issues', {
-      params: { path: { community: path.community }, query: { list: path.list } },
-    }),
-  ),
+  api.GET('/api/v1/communities/{community}/issues', {
+    params: { path: { community: path.community }, query: { list: path.list } },
+  }),
 );
 // The staff console reloads `work` whenever an objection is answered, so reload the objections then too.
 watch(work, () => objectionsQuery.again());

@@ -1,6 +1,6 @@
 /** The API's types and requests for a consultation (签名册). */
 import type { Answer, RowOf } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 export type NamedList = Answer<'/api/v1/communities/{community}/lists/{list}'>;
 export type Totals = Answer<'/api/v1/communities/{community}/lists/{list}/progress'>;
@@ -14,7 +14,7 @@ export interface ListPath {
 }
 
 export const readList = (path: ListPath): Promise<NamedList> =>
-  read(api.GET('/api/v1/communities/{community}/lists/{list}', { params: { path } }));
+  api.GET('/api/v1/communities/{community}/lists/{list}', { params: { path } });
 
 /** Builds the URL of a file of the list. The typed client does not download files. */
 export const listFileUrl = ({ community, list }: ListPath, rest: string): string =>

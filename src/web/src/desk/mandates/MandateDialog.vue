@@ -12,7 +12,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { orNone, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import TimeField from '../parts/TimeField.vue';
@@ -55,7 +55,7 @@ const scopes = computed(() => [
 const findVoter = (): Promise<void> =>
   send(async () => {
     const flatDetails = await orNone(
-      read(api.GET('/api/v1/communities/{community}/roll/card', { params: { path, query: { unit: fields.room } } })),
+      api.GET('/api/v1/communities/{community}/roll/card', { params: { path, query: { unit: fields.room } } }),
     );
     voter.value = flatDetails?.polls.find(({ poll }) => poll === own.id)?.slip;
     if (!voter.value)
@@ -83,9 +83,10 @@ function makeBody(number: number): Schema<'NewMandate'> {
 const record = (number: number): Promise<void> =>
   send(async () => {
     const body = makeBody(number);
-    recorded.value ??= await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, header: key(body) }, body }),
-    );
+    recorded.value ??= await api.POST('/api/v1/communities/{community}/polls/{poll}/mandates', {
+      params: { path, header: key(body) },
+      body,
+    });
     await uploadDocuments({ ...path, folder: recorded.value.folder }, [...(scanInput.value?.files ?? [])]);
 
     tell(labelled(TEXTS.recorded, room(recorded.value.address)));

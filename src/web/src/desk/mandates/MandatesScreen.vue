@@ -6,7 +6,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FolderPart from '../parts/FolderPart.vue';
@@ -19,9 +19,9 @@ import { KINDS, STATES, TEXTS, type Kind } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const pollQuery = useQuery(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
+const pollQuery = useQuery(() => api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }));
 const loadPage = (query: ListQuery) =>
-  read(api.GET('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, query } }));
+  api.GET('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, query } });
 /** The poll states in which blank forms are no longer needed. */
 const ENDED_STATES = ['closed', 'counted', 'published', 'final', 'filed', 'cancelled'];
 const context = usePlace();

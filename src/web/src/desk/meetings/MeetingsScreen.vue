@@ -8,7 +8,7 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import { useQuery, type Page, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { citeLaw } from '../law.ts';
 import { linkTo } from '../link.ts';
 import VerdictCard from '../term/VerdictCard.vue';
@@ -31,11 +31,9 @@ import {
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
 const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSummary'>>> =>
-  read(
-    api.GET('/api/v1/communities/{community}/meetings', {
-      params: { path: { community }, query: cursor ? { cursor } : {} },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/meetings', {
+    params: { path: { community }, query: cursor ? { cursor } : {} },
+  });
 const screenQuery = useQuery(() => Promise.all([readAttendance(community), loadPage(undefined)]));
 const reuseFirstPage: typeof loadPage = (cursor) =>
   !cursor && screenQuery.value ? Promise.resolve(screenQuery.value[1]) : loadPage(cursor);

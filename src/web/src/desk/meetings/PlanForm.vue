@@ -9,7 +9,7 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { chineseOnly, t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { takeFollowUp } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
@@ -68,18 +68,16 @@ const save = (): Promise<void> =>
       ...(isRequestedByMembers.value && demandedOn && { demanded_on: demandedOn }),
     };
 
-    const savedMeeting = await read(
-      draft
-        ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', {
-            params: toUpdateParams(community, draft),
-            body,
-          })
-        : api.POST('/api/v1/communities/{community}/meetings', {
-            params: { path: { community } },
-            headers: key(body),
-            body,
-          }),
-    );
+    const savedMeeting = await (draft
+      ? api.PUT('/api/v1/communities/{community}/meetings/{meeting}', {
+          params: toUpdateParams(community, draft),
+          body,
+        })
+      : api.POST('/api/v1/communities/{community}/meetings', {
+          params: { path: { community } },
+          headers: key(body),
+          body,
+        }));
     await sourceIssue?.link(savedMeeting.id);
 
     clear();

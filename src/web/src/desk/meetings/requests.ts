@@ -1,13 +1,13 @@
 /** The API requests for committee meetings. */
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api, fileBody } from '../client.ts';
 import type { Meeting } from './meeting.ts';
 
 export const readMeeting = (community: string, meeting: string): Promise<Meeting> =>
-  read(api.GET('/api/v1/communities/{community}/meetings/{meeting}', { params: { path: { community, meeting } } }));
+  api.GET('/api/v1/communities/{community}/meetings/{meeting}', { params: { path: { community, meeting } } });
 
 export const readAttendance = (community: string): Promise<Schema<'MeetingAttendance'>> =>
-  read(api.GET('/api/v1/communities/{community}/meetings/attendance', { params: { path: { community } } }));
+  api.GET('/api/v1/communities/{community}/meetings/attendance', { params: { path: { community } } });
 
 /** Returns the path and the `If-Match` header for a request that changes the meeting. */
 export const toUpdateParams = (
@@ -20,12 +20,6 @@ export const toUpdateParams = (
 
 /** Uploads the files one at a time, so that the pages stay in order. The service ignores duplicates. */
 export async function uploadScans(path: { community: string; meeting: string }, files: readonly Blob[]): Promise<void> {
-  const headers = { 'Content-Type': 'application/octet-stream' };
   for (const file of files)
-    await api.POST('/api/v1/communities/{community}/meetings/{meeting}/scans', {
-      params: { path },
-      headers,
-      body: '',
-      bodySerializer: () => file,
-    });
+    await api.POST('/api/v1/communities/{community}/meetings/{meeting}/scans', { params: { path }, ...fileBody(file) });
 }

@@ -8,7 +8,7 @@ import { useRouter } from 'vue-router';
 import { Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import { chineseOnly, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { saveDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import { isInGroup, usePlace } from '../work.ts';
@@ -38,7 +38,7 @@ async function addPoll(community: string, news: News): Promise<object> {
   if (!poll) return news;
 
   const params = { path: { community, poll } };
-  const { title, convener } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params }));
+  const { title, convener } = await api.GET('/api/v1/communities/{community}/polls/{poll}', { params });
   return { ...news, text: chineseOnly(`现将《${title}》的有关情况公告如下：\n${news.text}`), signer: convener };
 }
 

@@ -4,14 +4,14 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { tell } from '../told.ts';
 import RuleChanges from './RuleChanges.vue';
 import { TEXTS } from './words.ts';
 
 const { community, changes } = defineProps<{ community: string; changes: readonly Schema<'Variant'>[] }>();
 const params = { path: { community } };
-const savedRulesQuery = useQuery(() => readVersion(api.GET('/api/v1/communities/{community}/rules', { params })));
+const savedRulesQuery = useQuery(() => versioned.GET('/api/v1/communities/{community}/rules', { params }));
 const { sending, problem, wrong, send } = useForm();
 
 const save = (): Promise<void> =>

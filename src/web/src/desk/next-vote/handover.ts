@@ -1,6 +1,6 @@
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 /** Loads the settings that a new poll would inherit from this one. */
 export const readHandover = (community: string, poll: string): Promise<Schema<'Handover'>> =>
-  read(api.GET('/api/v1/communities/{community}/polls/{poll}/next', { params: { path: { community, poll } } }));
+  api.GET('/api/v1/communities/{community}/polls/{poll}/next', { params: { path: { community, poll } } });

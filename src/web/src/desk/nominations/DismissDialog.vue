@@ -3,7 +3,7 @@
 import { ref } from 'vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { labelled } from '../words.ts';
 import ChangeProblem from './ChangeProblem.vue';
@@ -16,12 +16,10 @@ defineEmits<{ close: []; done: []; stale: [] }>();
 const reason = ref<string>('');
 
 async function dismiss(): Promise<void> {
-  await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss', {
-      params: { path, header: { 'If-Match': version } },
-      body: { reason: reason.value.trim() },
-    }),
-  );
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss', {
+    params: { path, header: { 'If-Match': version } },
+    body: { reason: reason.value.trim() },
+  });
 }
 </script>
 

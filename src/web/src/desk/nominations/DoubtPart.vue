@@ -4,7 +4,7 @@ import { reactive, ref } from 'vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
@@ -31,12 +31,10 @@ const name = ref(nominee.form.name);
 const unit = reactive({ ...nominee.form.address });
 
 async function match(): Promise<void> {
-  await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match', {
-      params: { path, header: { 'If-Match': version } },
-      body: { name: name.value, unit },
-    }),
-  );
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match', {
+    params: { path, header: { 'If-Match': version } },
+    body: { name: name.value, unit },
+  });
 
   isMatching.value = false;
   tell(TEXTS.matched);

@@ -2,7 +2,7 @@
 /** Asks for confirmation before restarting a nomination's review or recording its withdrawal. */
 import { computed } from 'vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import ChangeProblem from './ChangeProblem.vue';
 import { sendReopening, type NominationPath } from './requests.ts';
@@ -23,8 +23,7 @@ const actionLabel = computed(() => TEXTS[act]);
 async function confirm(): Promise<void> {
   const params = { path, header: { 'If-Match': version } };
   if (act === 'reopen') await sendReopening(path, version);
-  else
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw', { params }));
+  else await api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw', { params });
 }
 </script>
 

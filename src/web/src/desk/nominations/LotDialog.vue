@@ -7,7 +7,7 @@ import type { Form } from '../../base/form.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
 import { chineseOnly, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { toLocal } from '../local-time.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import TimeField from '../parts/TimeField.vue';
@@ -52,10 +52,10 @@ async function submit(key: Form['key']): Promise<void> {
     : '/api/v1/communities/{community}/polls/{poll}/candidates/lots';
   if (act === 'announce') {
     const body = { source: source.value.trim(), seed_from: seedKnownAt.value };
-    await read(api.POST(route, { params: { path, header: key(body) }, body }));
+    await api.POST(route, { params: { path, header: key(body) }, body });
   } else {
     const body = { seed: seed.value.trim() };
-    await read(api.POST(`${route}/seed`, { params: { path, header: key(body) }, body }));
+    await api.POST(`${route}/seed`, { params: { path, header: key(body) }, body });
   }
 }
 </script>

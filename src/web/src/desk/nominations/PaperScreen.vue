@@ -11,7 +11,7 @@ import TickField from '../../base/parts/TickField.vue';
 import { asRefused, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { loadWork } from '../work.ts';
 import { TEXTS } from './form-words.ts';
@@ -122,12 +122,10 @@ const save = (): Promise<void> =>
     };
 
     const path = { community: props.community, poll: props.poll };
-    const access = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/nominations', {
-        params: { path, header: key(body) },
-        body,
-      }),
-    );
+    const access = await api.POST('/api/v1/communities/{community}/polls/{poll}/nominations', {
+      params: { path, header: key(body) },
+      body,
+    });
 
     // A new nomination has version 1.
     const created: RecordedNomination = {

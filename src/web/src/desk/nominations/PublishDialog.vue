@@ -7,7 +7,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import WarningsTick from '../timeline/WarningsTick.vue';
 import { useBallotOrder } from './ballot-order.ts';
@@ -50,9 +50,10 @@ function finishLotAction(): void {
 const publish = (): Promise<void> =>
   send(async () => {
     const params = { path: place, header: { 'If-Match': election.version } };
-    const request = read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/publish-candidates', { params, body: publication.value }),
-    );
+    const request = api.POST('/api/v1/communities/{community}/polls/{poll}/publish-candidates', {
+      params,
+      body: publication.value,
+    });
 
     await request.catch((refusal: unknown) => {
       // The list may have changed since it was loaded.

@@ -2,7 +2,7 @@
 /** Collects the flats whose owners recommend a nominee, looking each one up on the published roll. */
 import { room } from '../../base/figures.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ListedVoter } from '../parts/listed-voter.ts';
 import VotersField from '../parts/VotersField.vue';
 import { TEXTS } from './form-words.ts';
@@ -14,12 +14,10 @@ let version: string | undefined;
 /** Finds the version of the roll that was published for this poll, including later corrections. */
 async function findPublishedVersion(): Promise<string | undefined> {
   const [{ roll }, { items }] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } })),
-    read(
-      api.GET('/api/v1/communities/{community}/roll/versions', {
-        params: { path: { community }, query: { limit: 200 } },
-      }),
-    ),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }),
+    api.GET('/api/v1/communities/{community}/roll/versions', {
+      params: { path: { community }, query: { limit: 200 } },
+    }),
   ]);
 
   // The versions are listed newest first.
@@ -32,11 +30,9 @@ async function search(q: string): Promise<ListedVoter[]> {
   version ??= await findPublishedVersion();
   if (!version) return [];
 
-  const { items } = await read(
-    api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', {
-      params: { path: { community, version }, query: { q, limit: 2 } },
-    }),
-  );
+  const { items } = await api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', {
+    params: { path: { community, version }, query: { q, limit: 2 } },
+  });
   return items.map(({ number, units, name }) => {
     const flats = units.map((unit) => t(room(unit))).join(t(bilingual('、', '; ')));
     return { number, words: `${flats} ${name}` };

@@ -3,7 +3,7 @@
 import type { Phase } from '../../api/enums.ts';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
@@ -21,12 +21,10 @@ const { path, version, cause } = defineProps<{
 defineEmits<{ close: []; done: []; stale: [] }>();
 
 async function remove(): Promise<void> {
-  await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove', {
-      params: { path, header: { 'If-Match': version } },
-      body: { cause },
-    }),
-  );
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove', {
+    params: { path, header: { 'If-Match': version } },
+    body: { cause },
+  });
 
   tell(TEXTS.removed);
 }

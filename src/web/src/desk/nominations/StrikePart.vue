@@ -10,7 +10,7 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { CAUSES, struckSaid } from '../../base/struck.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import NewsButton from '../news/NewsButton.vue';
 import { describeStrikes } from '../news/texts.ts';
 import { TEXTS as NEWS_TEXTS } from '../news/words.ts';
@@ -68,13 +68,11 @@ async function strike(key: Form['key']): Promise<void> {
     ...(reason.value.trim() && { reason: reason.value }),
   };
   const params = { path: { community, poll: poll.id, candidate } };
-  await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike', {
-      params,
-      body,
-      headers: key({ candidate, body }),
-    }),
-  );
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike', {
+    params,
+    body,
+    headers: key({ candidate, body }),
+  });
   selectedIndex.value = undefined;
   emit('done');
 }

@@ -1,9 +1,8 @@
 /** Loads what the Candidates screen shows about a poll. */
 import type { RowOf, Schema } from '../../base/query.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, readAll, versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { readTimeline } from '../timeline/progress.ts';
-import { readWhole } from '../whole.ts';
 import { loadForms, type FormPage } from './unchecked.ts';
 
 export type Nomination = RowOf<'/api/v1/communities/{community}/polls/{poll}/nominations'>;
@@ -57,21 +56,18 @@ export const findCommitteeItem = ({ items }: Schema<'Poll'>) => items.find((item
 
 /** Reading the nominees' names is logged. */
 function loadNominations({ community, poll }: Place): Promise<Nomination[]> {
-  return readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/nominations', {
-        params: { path: { community, poll }, query: { limit: 200, names: true, ...(cursor && { cursor }) } },
-      }),
-    ),
-  );
+  return readAll('/api/v1/communities/{community}/polls/{poll}/nominations', {
+    path: { community, poll },
+    query: { names: true },
+  });
 }
 
 export async function loadElection(place: Place): Promise<Election> {
   const params = { path: { community: place.community, poll: place.poll } };
   const [{ value: poll, version }, proposal, timeline, nominations, uncheckedForms, dismissedForms] = await Promise.all(
     [
-      readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
-      read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params })),
+      versioned.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
+      api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params }),
       readTimeline(params.path),
       loadNominations(place),
       loadForms(place, { state: 'open' }),

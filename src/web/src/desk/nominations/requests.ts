@@ -1,7 +1,7 @@
 /** API requests that are shared by several nomination components. */
 import type { Schema } from '../../base/query.ts';
 import { prepared } from '../../public/parts/photo.ts';
-import { api, readVersion, type Versioned } from '../client.ts';
+import { fileBody, versioned, type Versioned } from '../client.ts';
 
 export interface NominationPath {
   readonly community: string;
@@ -11,29 +11,23 @@ export interface NominationPath {
 
 /** Reads a nomination with its personal data. The access is logged. */
 export const openNomination = (path: NominationPath): Promise<Versioned<Schema<'NominationDetails'>>> =>
-  readVersion(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', { params: { path } }),
-  );
+  versioned.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look', { params: { path } });
 
 export const sendReview = (
   path: NominationPath,
   version: string,
   body: Schema<'NewReview'>,
 ): Promise<Versioned<Schema<'Nomination'>>> =>
-  readVersion(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews', {
-      params: { path, header: { 'If-Match': version } },
-      body,
-    }),
-  );
+  versioned.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews', {
+    params: { path, header: { 'If-Match': version } },
+    body,
+  });
 
 /** Discards all of a nomination's reviews. */
 export const sendReopening = (path: NominationPath, version: string): Promise<Versioned<Schema<'Nomination'>>> =>
-  readVersion(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen', {
-      params: { path, header: { 'If-Match': version } },
-    }),
-  );
+  versioned.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen', {
+    params: { path, header: { 'If-Match': version } },
+  });
 
 /** Uploads a photo, which invalidates any existing reviews. */
 export async function sendPhoto(
@@ -42,15 +36,10 @@ export async function sendPhoto(
   photo: Blob,
 ): Promise<Versioned<Schema<'Nomination'>>> {
   const file = await prepared(photo);
-  return readVersion(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo', {
-      params: { path, header: { 'If-Match': version } },
-      headers: { 'Content-Type': 'application/octet-stream' },
-      // The generated types describe a file body as a string.
-      body: '',
-      bodySerializer: () => file,
-    }),
-  );
+  return versioned.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo', {
+    params: { path, header: { 'If-Match': version } },
+    ...fileBody(file),
+  });
 }
 
 /** Records that the user checked the nominee's ID in person. Passing `form` also records the signed consent. */
@@ -59,9 +48,7 @@ export const sendIdentity = (
   version: string,
   form?: Schema<'NominationForm'>,
 ): Promise<Versioned<Schema<'Nomination'>>> =>
-  readVersion(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify', {
-      params: { path, header: { 'If-Match': version } },
-      body: form ? { form } : {},
-    }),
-  );
+  versioned.POST('/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify', {
+    params: { path, header: { 'If-Match': version } },
+    body: form ? { form } : {},
+  });

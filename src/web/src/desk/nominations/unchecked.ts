@@ -1,7 +1,7 @@
 /** Loads the forms that were sent without a code, and holds their texts. */
 import type { Answer, RowOf } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { Place } from './nominations.ts';
 
 const ROUTE = '/api/v1/communities/{community}/polls/{poll}/nominations/forms';
@@ -20,7 +20,7 @@ export interface FormFilter {
 /** Loads one page, with the most plausible forms first. There may be thousands, so nothing loads them all. */
 export function loadForms({ community, poll }: Place, filter: FormFilter): Promise<FormPage> {
   const query = { order: 'priority', count: true, limit: PAGE_SIZE, ...filter } as const;
-  return read(api.GET(ROUTE, { params: { path: { community, poll }, query } }));
+  return api.GET(ROUTE, { params: { path: { community, poll }, query } });
 }
 
 export const FORM_STATES: Readonly<Record<FormState, Bilingual>> = {

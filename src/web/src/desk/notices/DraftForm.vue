@@ -8,7 +8,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { locale, t } from '../../i18n/index.ts';
-import { api, read, readVersion, type Versioned } from '../client.ts';
+import { api, versioned, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
@@ -56,7 +56,7 @@ const toVersionedFields = ({ value, version }: Versioned<Notice>): Versioned<{ f
 });
 const { theirs, save, take } = useEdition(toVersionedFields(own), localDraft.fields, async () =>
   toVersionedFields(
-    await readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } })),
+    await versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } }),
   ),
 );
 
@@ -111,9 +111,10 @@ const submit = (): Promise<void> =>
     const body = { parts, places: own.value.places, ...(from && until && { window: { from, until } }) };
     await save(async (version) => {
       const params = { path, header: { 'If-Match': version } };
-      saved.value = await readVersion(
-        api.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body }),
-      );
+      saved.value = await versioned.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+        params,
+        body,
+      });
       return toVersionedFields(saved.value);
     });
 
@@ -128,14 +129,12 @@ function close(): void {
 const discarding = ref(false);
 const discard = (): Promise<void> =>
   send(async () => {
-    const current = await readVersion(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params: { path } }),
-    );
-    await read(
-      api.DELETE('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-        params: { path, header: { 'If-Match': current.version } },
-      }),
-    );
+    const current = await versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+      params: { path },
+    });
+    await api.DELETE('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+      params: { path, header: { 'If-Match': current.version } },
+    });
 
     localDraft.clear();
     void loadWork();

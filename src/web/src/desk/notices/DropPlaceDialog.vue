@@ -4,7 +4,7 @@ import { ref } from 'vue';
 import type { Form } from '../../base/form.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { labelled } from '../words.ts';
 import { TEXTS } from './board-words.ts';
@@ -21,7 +21,7 @@ async function drop(key: Form['key']): Promise<void> {
 
   for (const path of board.missing) {
     const params = { path, header: { 'Idempotency-Key': `${sharedKey}-${path.notice}` } };
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/drop-place', { params, body }));
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/drop-place', { params, body });
   }
 }
 </script>

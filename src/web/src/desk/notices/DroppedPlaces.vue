@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { TEXTS } from './board-words.ts';
 
 const { community, notices } = defineProps<{
@@ -27,7 +27,7 @@ const restore = (place: string): Promise<void> =>
 
     for (const { id, poll } of affected) {
       const request = { params: { path: { community, poll, notice: id } }, body: { place } };
-      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/restore-place', request));
+      await api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/restore-place', request);
     }
     emit('restored');
   });

@@ -10,7 +10,7 @@ import { buildingOf } from '../../base/candidate.ts';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, chineseOnly, t } from '../../i18n/index.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { labelled } from '../words.ts';
@@ -43,7 +43,7 @@ const name = ref<string>('');
 
 async function findNoticeToCorrect(): Promise<string> {
   const params = { path, query: { limit: 200 } };
-  const { items } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params }));
+  const { items } = await api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params });
 
   const digest = items.filter((notice) => notice.kind === 'meeting' && notice.digest).pop()?.digest;
   if (!digest) throw new Refused('no_such_notice', t(TEXTS.noNotice), 409);
@@ -62,14 +62,14 @@ async function draftCorrection(): Promise<void> {
   const { id } = await draftNotice(path, { kind: 'correction', corrects: await findNoticeToCorrect() });
   const route = '/api/v1/communities/{community}/polls/{poll}/notices/{notice}';
   const noticePath = { ...path, notice: id };
-  const { value: draft, version } = await readVersion(api.GET(route, { params: { path: noticePath } }));
+  const { value: draft, version } = await versioned.GET(route, { params: { path: noticePath } });
 
   const parts = draft.parts.map(({ part, text }) => ({
     part,
     text: text.replace(GAP, () => writeCorrection(correctName)),
   }));
   const params = { path: noticePath, header: { 'If-Match': version } };
-  await read(api.PUT(route, { params, body: { parts, places: draft.places } }));
+  await api.PUT(route, { params, body: { parts, places: draft.places } });
 
   await router.push(linkTo(`notices/${id}`, path.community, path.poll));
 }

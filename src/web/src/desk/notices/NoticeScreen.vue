@@ -10,7 +10,7 @@ import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
-import { api, readVersion } from '../client.ts';
+import { versioned } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { readProgress } from '../timeline/progress.ts';
@@ -36,13 +36,13 @@ const roles = computed(() => rolesIn(context.community.value));
 const canEdit = computed(() => isInGroup(context.community.value));
 
 const noticeQuery = useQuery(async () => {
-  const requests = notice.split(',').map((id) =>
-    readVersion(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+  const requests = notice
+    .split(',')
+    .map((id) =>
+      versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
         params: { path: { ...path, notice: id } },
       }),
-    ),
-  );
+    );
   const [{ poll: pollDetails, timeline }, all] = await Promise.all([
     readProgress(community, poll),
     Promise.all(requests),

@@ -14,7 +14,7 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NewsList from '../news/NewsList.vue';
 import { readTimeline } from '../timeline/progress.ts';
@@ -38,19 +38,17 @@ const router = useRouter();
 
 const screenQuery = useQuery(async () => {
   const [pollDetails, { items }, timeline] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } }),
     readTimeline(path),
   ]);
 
   // Load each notice separately, because the list endpoint does not report what is missing from them.
   const notices = await Promise.all(
     items.map(({ id }) =>
-      read(
-        api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-          params: { path: { ...path, notice: id } },
-        }),
-      ),
+      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+        params: { path: { ...path, notice: id } },
+      }),
     ),
   );
   return {

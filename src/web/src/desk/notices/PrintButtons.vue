@@ -6,7 +6,7 @@ import { findPart } from '../../base/notice.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import SheetView from '../parts/SheetView.vue';
 import { describeMainBoard, describeSheets, TEXTS as BOARD_TEXTS } from './board-words.ts';
 import { countSheets } from './count-sheets.ts';
@@ -28,9 +28,7 @@ const mainPlace = computed(
 async function readSheets(boards: boolean): Promise<string> {
   const sheets = notices.map(({ id, poll }) => {
     const params = { path: { community, poll, notice: id }, query: { boards } };
-    return read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet', { params, parseAs: 'text' }),
-    );
+    return api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/sheet', { params, parseAs: 'text' });
   });
   // An HTML parser puts the pages of consecutive documents into one body, so this is one print job.
   return (await Promise.all(sheets)).join('');

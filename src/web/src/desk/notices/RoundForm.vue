@@ -10,7 +10,7 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { nameKind } from '../../public/notices/words.ts';
-import { api, read, readVersion, type Versioned } from '../client.ts';
+import { api, versioned, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
@@ -66,9 +66,7 @@ async function store(): Promise<Versioned<Notice>[]> {
   for (const { value, version } of drafts) {
     const params = { path: { ...path, notice: value.id }, header: { 'If-Match': version } };
     const body = { parts: fillInParts(value), places: places.value, ...(value.window && { window: value.window }) };
-    saved.push(
-      await readVersion(api.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body })),
-    );
+    saved.push(await versioned.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body }));
   }
 
   await saveAnswers(fields.values);
@@ -104,7 +102,7 @@ async function finalise(): Promise<void> {
 
     for (const { value, version } of saved) {
       const params = { path: { ...path, notice: value.id }, header: { 'If-Match': version } };
-      await read(api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze', { params }));
+      await api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze', { params });
     }
 
     void loadWork();

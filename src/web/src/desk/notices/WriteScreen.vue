@@ -5,7 +5,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { readTimeline } from '../timeline/progress.ts';
 import { told } from '../told.ts';
@@ -33,15 +33,13 @@ const router = useRouter();
 async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Promise<readonly NoticeSummary[]> {
   if (kind !== 'candidates' && kind !== 'result') return notices;
 
-  const pollDetails = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }));
+  const pollDetails = await api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } });
   const digests = await loadCurrentDigests(pollDetails);
   const details = await Promise.all(
     notices.map(({ id }) =>
-      read(
-        api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-          params: { path: { ...path, notice: id } },
-        }),
-      ),
+      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+        params: { path: { ...path, notice: id } },
+      }),
     ),
   );
   return details.filter((notice) => !isReplaced(notice, digests));
@@ -49,7 +47,7 @@ async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Pr
 
 async function findNotice(kind: Schema<'NoticeKind'>): Promise<string | undefined> {
   const [{ items }, { warnings }] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/notices', { params: { path, query: { limit: 200 } } }),
     readTimeline(path),
   ]);
   const written = await dropReplaced(

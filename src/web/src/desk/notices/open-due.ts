@@ -1,7 +1,7 @@
 /** Takes the chair from a step straight to the notices that it made due. */
 import type { Router } from 'vue-router';
 import type { Bilingual } from '../../i18n/text.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
 import { isDue } from '../work.ts';
@@ -14,7 +14,7 @@ export async function openDueNotices(
   message: Bilingual,
 ): Promise<void> {
   const startingPath = router.currentRoute.value.path;
-  const request = read(api.GET('/api/v1/communities/{community}/tasks', { params: { path: { community } } }));
+  const request = api.GET('/api/v1/communities/{community}/tasks', { params: { path: { community } } });
   // The step itself has succeeded, and the notices stay on the task list if this request fails.
   const list = await request.catch(() => undefined);
 

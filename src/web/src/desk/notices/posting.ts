@@ -1,8 +1,7 @@
 /** Loads and records the photos that show whether notices are posted. */
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api, fileBody, readAll } from '../client.ts';
 import type { Role } from '../screen.ts';
-import { readWhole } from '../whole.ts';
 
 export interface NoticePath {
   readonly community: string;
@@ -26,13 +25,7 @@ export const mayPost = (roles: readonly Role[]): boolean =>
   roles.some((role) => role !== 'teller' && role !== 'auditor' && role !== 'operator');
 
 async function readLastPostings(path: NoticePath): Promise<Map<string, Schema<'Posting'>>> {
-  const all = await readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings', {
-        params: { path, query: { limit: 200, ...(cursor && { cursor }) } },
-      }),
-    ),
-  );
+  const all = await readAll('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings', { path });
 
   const last = new Map<string, Schema<'Posting'>>();
   for (const posting of all) if (posting.at >= (last.get(posting.place)?.at ?? '')) last.set(posting.place, posting);
@@ -63,14 +56,9 @@ export async function sendPosting(
   key: string,
 ): Promise<void> {
   for (const path of paths) {
-    // The body is the photo itself, not JSON.
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings', {
-        params: { path, query, header: { 'Idempotency-Key': `${key}-${path.notice}` } },
-        headers: { 'Content-Type': 'application/octet-stream' },
-        body: '',
-        bodySerializer: () => photo,
-      }),
-    );
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings', {
+      params: { path, query, header: { 'Idempotency-Key': `${key}-${path.notice}` } },
+      ...fileBody(photo),
+    });
   }
 }

@@ -11,12 +11,11 @@ import TextField from '../../base/parts/TextField.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { ABOUT, DECISIONS as NAMES, W as OBJECTION_TEXTS } from '../../public/objections/words.ts';
-import { api, read } from '../client.ts';
+import { api, readAll } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { addressOf } from '../roll/flats.ts';
-import { readWhole } from '../whole.ts';
 import { DESK_TEXTS, labelled } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import {
@@ -44,7 +43,7 @@ const { community, poll, objection, canAnswer } = defineProps<{
 const emit = defineEmits<{ close: []; done: [] }>();
 const path = { community, poll, objection: objection.number };
 const detailsQuery = useQuery(() =>
-  read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } })),
+  api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } }),
 );
 
 const flat = computed(() => {
@@ -73,13 +72,7 @@ const heading = computed(() => {
 });
 
 async function reloadObjection(): Promise<void> {
-  const all = await readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/objections', {
-        params: { path: { community, poll }, query: { limit: 200, ...(cursor && { cursor }) } },
-      }),
-    ),
-  );
+  const all = await readAll('/api/v1/communities/{community}/polls/{poll}/objections', { path: { community, poll } });
   current.value = all.find(({ number }) => number === objection.number) ?? current.value;
 }
 
@@ -97,12 +90,10 @@ const publish = (): Promise<void> =>
     // published under the other objections either.
     const params = { path, header: { 'If-Match': `"${current.value.version}"` } };
     try {
-      await read(
-        api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
-          params,
-          body: toAnswer(fields, objection.late),
-        }),
-      );
+      await api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
+        params,
+        body: toAnswer(fields, objection.late),
+      });
     } catch (reason) {
       if (reason instanceof Refused && reason.code === 'stale') await reloadObjection();
       throw reason;
@@ -111,12 +102,10 @@ const publish = (): Promise<void> =>
     if (numbers?.length) {
       const body = { numbers, answer: toAnswer(fields, objection.late) };
       try {
-        await read(
-          api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', {
-            params: { path: { community, poll } },
-            body,
-          }),
-        );
+        await api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', {
+          params: { path: { community, poll } },
+          body,
+        });
       } catch (reason) {
         // Load the new version, so that a retry can replace the answer that was just saved.
         await reloadObjection();

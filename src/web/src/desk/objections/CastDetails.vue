@@ -9,7 +9,7 @@ import { saveBytes } from '../../base/save.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { hasSignedBallots } from '../ballot-kind.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 const { community, poll, objection } = defineProps<{ community: string; poll: string; objection: number }>();
 type Ballot = Schema<'ObjectedBallot'>;
@@ -58,9 +58,9 @@ const { sending, problem, send } = useForm();
 const load = (): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll, objection } };
-    const flat = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', { params }),
-    );
+    const flat = await api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', {
+      params,
+    });
     voters.value = flat.voters;
   });
 const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `${t(TEXTS.file)}.txt`);

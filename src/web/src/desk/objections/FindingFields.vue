@@ -5,7 +5,7 @@ import type { Form } from '../../base/form.ts';
 import { room } from '../../base/figures.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ListedVoter } from '../parts/listed-voter.ts';
 import VotersField from '../parts/VotersField.vue';
 import { isCounted } from '../timeline/progress.ts';
@@ -37,11 +37,9 @@ const choices = computed(() => {
 
 /** Searches the poll's locked voter list, because the community's roll may number its voters differently. */
 async function search(q: string): Promise<ListedVoter[]> {
-  const { items } = await read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/homes', {
-      params: { path: { community, poll }, query: { q, limit: 2 } },
-    }),
-  );
+  const { items } = await api.GET('/api/v1/communities/{community}/polls/{poll}/homes', {
+    params: { path: { community, poll }, query: { q, limit: 2 } },
+  });
   return items.map((home) => ({ number: home.number, words: `${t(room(home))} ${home.name}` }));
 }
 </script>

@@ -4,7 +4,7 @@ import { computed, ref, shallowRef } from 'vue';
 import { useRoute } from 'vue-router';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { loadAnswers } from '../news/load.ts';
 import NewsButton from '../news/NewsButton.vue';
@@ -42,7 +42,7 @@ const route = useRoute();
 const showsAnswered = computed(() => route.query['state'] === 'answered');
 
 const loadPage = (query: ListQuery) =>
-  read(api.GET('/api/v1/communities/{community}/polls/{poll}/objections', { params: { path, query } }));
+  api.GET('/api/v1/communities/{community}/polls/{poll}/objections', { params: { path, query } });
 
 const selectedObjection = shallowRef<Objection>();
 /** Used as the list's `key`, so that it reloads after each change. */

@@ -7,7 +7,7 @@ import { t } from '../../i18n/index.ts';
 import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { ABOUT } from '../../public/objections/words.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { ON_PAPER, TEXTS } from './words.ts';
 
@@ -17,9 +17,11 @@ const fields = reactive({ about: '', ...emptyStatement() });
 
 async function submit(key: Form['key']): Promise<void> {
   const body = { about: fields.about, ...readStatement(fields) };
-  const { number } = await read(
-    api.POST('/api/v1/public/polls/{poll}/objections', { params: { path: { poll } }, headers: key(body), body }),
-  );
+  const { number } = await api.POST('/api/v1/public/polls/{poll}/objections', {
+    params: { path: { poll } },
+    headers: key(body),
+    body,
+  });
   emit('done', number);
 }
 </script>

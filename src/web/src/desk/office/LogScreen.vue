@@ -5,7 +5,7 @@ import { describeOfficialTotals } from '../../base/official-totals.ts';
 import type { RowOf, Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import { PURPOSES } from '../roll/words.ts';
@@ -14,11 +14,7 @@ import { TEXTS } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const path = { community };
 const loadPage = (query: ListQuery) =>
-  read(
-    api.GET('/api/v1/communities/{community}/audit', {
-      params: { path, query: { limit: 100, names: true, ...query } },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/audit', { params: { path, query: { limit: 100, names: true, ...query } } });
 
 /** Returns the reason that the user gave for viewing an owner's data. */
 function describePurpose({ details }: RowOf<'/api/v1/communities/{community}/audit'>): string {

@@ -8,7 +8,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import ListFrame from '../parts/ListFrame.vue';
@@ -22,12 +22,12 @@ const path = { community };
 const roles = rolesIn(usePlace().community.value);
 const maySendTest = roles.includes('chair') || roles.includes('operator');
 const loadPage = (query: ListQuery) =>
-  read(api.GET('/api/v1/communities/{community}/messages', { params: { path, query: { limit: 100, ...query } } }));
+  api.GET('/api/v1/communities/{community}/messages', { params: { path, query: { limit: 100, ...query } } });
 
 const { sending, problem, key, send } = useForm();
 const sendTestMessage = (): Promise<void> =>
   send(async () => {
-    await read(api.POST('/api/v1/communities/{community}/messages/trial', { params: { path, header: key('trial') } }));
+    await api.POST('/api/v1/communities/{community}/messages/trial', { params: { path, header: key('trial') } });
     tell(TEXTS.testSent);
   });
 </script>

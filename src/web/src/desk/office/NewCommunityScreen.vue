@@ -8,7 +8,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
 import { service } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import { becomeChair } from '../people/staff.ts';
@@ -100,11 +100,9 @@ const create = (): Promise<void> =>
     }
 
     const header = key([office.value, body]);
-    const { id } = await read(
-      office.value
-        ? api.POST('/api/v1/offices/{office}/communities', { params: { path: { office: office.value }, header }, body })
-        : api.POST('/api/v1/communities', { params: { header }, body }),
-    );
+    const { id } = await (office.value
+      ? api.POST('/api/v1/offices/{office}/communities', { params: { path: { office: office.value }, header }, body })
+      : api.POST('/api/v1/communities', { params: { header }, body }));
 
     draft.clear();
     // The community exists even if this fails. The People screen then offers the role again.

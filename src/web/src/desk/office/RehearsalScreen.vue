@@ -5,7 +5,7 @@ import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
 import { loadWork, usePlace, work } from '../work.ts';
@@ -23,9 +23,9 @@ const runningRehearsal = computed(() =>
 const { sending, problem, key, send } = useForm();
 const startRehearsal = (): Promise<void> =>
   send(async () => {
-    const { id } = await read(
-      api.POST('/api/v1/communities/{community}/rehearsal', { params: { path, header: key('rehearsal') } }),
-    );
+    const { id } = await api.POST('/api/v1/communities/{community}/rehearsal', {
+      params: { path, header: key('rehearsal') },
+    });
     await loadWork();
     await router.push(linkTo('polls/new', id));
     tell(TEXTS.rehearsalStarted);
@@ -33,7 +33,7 @@ const startRehearsal = (): Promise<void> =>
 
 const endRehearsal = (): Promise<void> =>
   send(async () => {
-    await read(api.DELETE('/api/v1/communities/{community}/rehearsal', { params: { path } }));
+    await api.DELETE('/api/v1/communities/{community}/rehearsal', { params: { path } });
     await loadWork();
     await router.push('/');
     tell(TEXTS.rehearsalEnded);

@@ -13,14 +13,14 @@ import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { withTitles } from '../../base/titles.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 
 const { community } = defineProps<{ community: string }>();
 const path = { community };
-const retentionQuery = useQuery(() => read(api.GET('/api/v1/communities/{community}/retention', { params: { path } })));
+const retentionQuery = useQuery(() => api.GET('/api/v1/communities/{community}/retention', { params: { path } }));
 const context = usePlace();
 const mayHold = computed(() =>
   rolesIn(context.community.value).some((role) => role === 'chair' || role === 'supervisor'),
@@ -109,16 +109,14 @@ const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
   });
 const placeHold = (text: string): Promise<void> =>
   sendAndReload(() =>
-    read(
-      api.POST('/api/v1/communities/{community}/retention/hold', {
-        params: { path, header: key(text) },
-        body: { reason: text },
-      }),
-    ),
+    api.POST('/api/v1/communities/{community}/retention/hold', {
+      params: { path, header: key(text) },
+      body: { reason: text },
+    }),
   );
 const liftHold = (): Promise<void> =>
   sendAndReload(async () => {
-    await read(api.DELETE('/api/v1/communities/{community}/retention/hold', { params: { path } }));
+    await api.DELETE('/api/v1/communities/{community}/retention/hold', { params: { path } });
     tell(TEXTS.lifted);
   });
 </script>

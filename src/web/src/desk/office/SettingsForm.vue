@@ -4,7 +4,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, readVersion, type Versioned } from '../client.ts';
+import { versioned, type Versioned } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { sourceOf, useEdition } from '../parts/edition.ts';
 import StaleNote from '../parts/StaleNote.vue';
@@ -30,7 +30,7 @@ const toVersionedFields = ({ value, version }: Versioned<Schema<'Community'>>): 
 const initialFields = fieldsOf(own.value);
 const draft = useDraft(`estate/${community}`, { ...initialFields, from: sourceOf(initialFields) });
 const { theirs, save, take } = useEdition(toVersionedFields(own), draft.fields, async () =>
-  toVersionedFields(await readVersion(api.GET('/api/v1/communities/{community}', { params }))),
+  toVersionedFields(await versioned.GET('/api/v1/communities/{community}', { params })),
 );
 const { sending, problem, wrong, send } = useForm();
 
@@ -40,9 +40,10 @@ const submit = (): Promise<void> =>
     const body = { ...bodyOf(draft.fields), place_checked: true };
     await save(async (version) =>
       toVersionedFields(
-        await readVersion(
-          api.PUT('/api/v1/communities/{community}', { params: { ...params, header: { 'If-Match': version } }, body }),
-        ),
+        await versioned.PUT('/api/v1/communities/{community}', {
+          params: { ...params, header: { 'If-Match': version } },
+          body,
+        }),
       ),
     );
     tell(TEXTS.saved);

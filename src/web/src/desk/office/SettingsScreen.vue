@@ -4,7 +4,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
-import { api, readVersion } from '../client.ts';
+import { versioned } from '../client.ts';
 import { usePlace } from '../work.ts';
 import { loadPlaces } from './places.ts';
 import SettingsForm from './SettingsForm.vue';
@@ -12,10 +12,7 @@ import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const query = useQuery(() =>
-  Promise.all([
-    readVersion(api.GET('/api/v1/communities/{community}', { params: { path: { community } } })),
-    loadPlaces(),
-  ]),
+  Promise.all([versioned.GET('/api/v1/communities/{community}', { params: { path: { community } } }), loadPlaces()]),
 );
 const context = usePlace();
 </script>

@@ -1,6 +1,6 @@
 /** The places that a community can be in. The service supplies their names and what their law allows. */
 import type { RowOf } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 export type Place = RowOf<'/api/v1/public/places'>;
 
@@ -8,7 +8,7 @@ let request: Promise<Place[]> | undefined;
 
 /** Fetches the places once. After a failed request, the next call tries again. */
 export async function loadPlaces(): Promise<Place[]> {
-  request ??= read(api.GET('/api/v1/public/places')).then(({ items }) => items);
+  request ??= api.GET('/api/v1/public/places').then(({ items }) => items);
   try {
     return await request;
   } catch (reason) {

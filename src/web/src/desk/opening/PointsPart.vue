@@ -5,7 +5,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import OfflinePage from '../../base/parts/OfflinePage.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api, fileBody } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { tell } from '../told.ts';
 import { COUNT_TEXTS, TEXTS } from './words.ts';
@@ -24,9 +24,10 @@ const params = { path: { community, poll } };
 const exportVoters = (): Promise<void> =>
   send(async () => {
     // Save the response unchanged, because the authority's tool accepts only canonical JSON.
-    const text = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/voters/export', { params, parseAs: 'text' }),
-    );
+    const text = await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/export', {
+      params,
+      parseAs: 'text',
+    });
     saveBytes(new Blob([text], { type: 'application/json' }), 'voters.json');
   });
 
@@ -36,16 +37,7 @@ const uploadPoints = (input: HTMLInputElement): Promise<void> =>
     input.value = '';
     if (!file) return;
 
-    const headers = { 'Content-Type': 'application/octet-stream' };
-    // The generated types declare binary bodies as strings, so the file is passed through the serializer.
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/voters/points', {
-        params,
-        body: '',
-        bodySerializer: () => file,
-        headers,
-      }),
-    );
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/points', { params, ...fileBody(file) });
 
     tell(TEXTS.imported);
     emit('changed');

@@ -10,8 +10,8 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { isSameStair } from '../../doors/stairs.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
-import { readAll } from '../homes/homes.ts';
+import { api } from '../client.ts';
+import { readHomes } from '../homes/homes.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import SheetView from '../parts/SheetView.vue';
@@ -28,7 +28,7 @@ const params = { path: { community, poll } };
 
 const slipsQuery = useQuery(async () => {
   const [details, allStairs] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
     readStairs(community, poll),
   ]);
   return { contact: details.contact, stairs: allStairs.filter((stair) => countPaperSlips(stair) > 0) };
@@ -51,7 +51,7 @@ const undeliveredHomes = useQuery(async () => {
   const chosen = chosenStair.value;
   if (!chosen) return [];
 
-  const homes = await readAll(params.path, chosen.building ? { building: chosen.building } : {});
+  const homes = await readHomes(params.path, chosen.building ? { building: chosen.building } : {});
   return homes.filter((home) => isSameStair(home, chosen) && home.delivery === 'waiting');
 });
 watch(chosenName, () => {
@@ -76,13 +76,11 @@ const { sending, problem, send } = useForm();
 
 const showSheet = (selection: Schema<'SheetAsked'>, completes: readonly Stair[] = []): Promise<void> =>
   send(async () => {
-    const html = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', {
-        params,
-        body: { ...selection, size: savesPaper.value ? 'quarter' : 'whole' },
-        parseAs: 'text',
-      }),
-    );
+    const html = await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', {
+      params,
+      body: { ...selection, size: savesPaper.value ? 'quarter' : 'whole' },
+      parseAs: 'text',
+    });
     sheet.value = { html, completes };
   });
 

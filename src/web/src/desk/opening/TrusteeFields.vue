@@ -4,7 +4,7 @@ import { computed, useId } from 'vue';
 import type { Form } from '../../base/form.ts';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { readHandover } from '../next-vote/handover.ts';
 import { TEXTS as NEXT } from '../next-vote/words.ts';
@@ -73,12 +73,10 @@ async function appoint(key: Form['key'], anew = false): Promise<void> {
     ...(usesThreshold ? { members: all, threshold: needed.value } : { singles: all }),
     anew,
   };
-  const created = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/trustees', {
-      params: { path: { community, poll }, header: key(body) },
-      body,
-    }),
-  );
+  const created = await api.POST('/api/v1/communities/{community}/polls/{poll}/trustees', {
+    params: { path: { community, poll }, header: key(body) },
+    body,
+  });
 
   clear();
   rememberTrusteeLinks(poll, created.links);

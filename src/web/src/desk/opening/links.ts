@@ -6,7 +6,7 @@ import { ref } from 'vue';
 import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { readDraft, saveDraft } from '../draft.ts';
 import type { Task } from './trustee-words.ts';
 
@@ -36,11 +36,9 @@ export function rememberTrusteeLinks(poll: string, links: readonly Schema<'Trust
 
 /** Creates a new link for a trustee, which invalidates their previous one. */
 export async function makeLink(community: string, poll: string, place: number): Promise<string> {
-  const { link } = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link', {
-      params: { path: { community, poll, place } },
-    }),
-  );
+  const { link } = await api.POST('/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link', {
+    params: { path: { community, poll, place } },
+  });
   storeLinks(poll, { ...listLinks(poll), [place]: link });
   return link;
 }
@@ -61,8 +59,7 @@ export async function uploadTrusteeFile(
   const secret = link.slice(link.indexOf('#') + 1);
 
   if (task === 'signing' || text.startsWith('{"signature"'))
-    await read(api.POST('/api/v1/public/trustee/signature', { body: { secret, signature: text } }));
-  else if (task === 'decrypting')
-    await read(api.POST('/api/v1/public/trustee/share', { body: { secret, share: text } }));
-  else await read(api.POST('/api/v1/public/trustee/messages', { body: { secret, step: task, message: text } }));
+    await api.POST('/api/v1/public/trustee/signature', { body: { secret, signature: text } });
+  else if (task === 'decrypting') await api.POST('/api/v1/public/trustee/share', { body: { secret, share: text } });
+  else await api.POST('/api/v1/public/trustee/messages', { body: { secret, step: task, message: text } });
 }

@@ -1,7 +1,7 @@
 /** The requests that lock a poll's voter list and setup. */
 import type { Form } from '../../base/form.ts';
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { readPreparation, usesServiceKey, type Preparation } from './steps.ts';
 
 export interface PollPath {
@@ -15,7 +15,7 @@ export type Maker = Schema<'CredentialMaker'>;
 export async function lockVoters(path: PollPath, maker: Maker, key?: Form['key']): Promise<void> {
   const body = maker === 'service' ? { made_by: 'service' as const } : { made_by: 'authority' as const };
   const params = { path, header: key?.(body) ?? {} };
-  await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters', { params, body }));
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/voters', { params, body });
 }
 
 /** Lists the warnings about locking the voter list, which all concern an independent authority. */
@@ -35,7 +35,7 @@ export async function lockSetup(preparation: Preparation, extendUntil: string, k
   const { community, id: poll } = preparation.poll;
   const body = { service_key: usesServiceKey(preparation), extend_until: extendUntil || null };
   const params = { path: { community, poll }, header: key?.(body) ?? {} };
-  await read(api.POST('/api/v1/communities/{community}/polls/{poll}/opening', { params, body }));
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/opening', { params, body });
 }
 
 /** Locks the setup with the defaults, unless a key is missing or there is a warning. Returns whether it did. */

@@ -1,7 +1,7 @@
 /** Works out the status of each step between announcing a poll and opening it. */
 import { Refused } from '../../base/api.ts';
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { readTimeline } from '../timeline/progress.ts';
 
 export type Trustees = Schema<'TrusteeTable'>;
@@ -29,10 +29,10 @@ const unlessMissing = <T>(request: Promise<T>): Promise<T | undefined> =>
 export async function readPreparation(community: string, id: string): Promise<Preparation> {
   const params = { path: { community, poll: id } };
   const [poll, trustees, voters, opening, timeline] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
-    unlessMissing(read(api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', { params }))),
-    unlessMissing(read(api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params }))),
-    unlessMissing(read(api.GET('/api/v1/communities/{community}/polls/{poll}/opening', { params }))),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
+    unlessMissing(api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', { params })),
+    unlessMissing(api.GET('/api/v1/communities/{community}/polls/{poll}/voters', { params })),
+    unlessMissing(api.GET('/api/v1/communities/{community}/polls/{poll}/opening', { params })),
     readTimeline(params.path),
   ]);
 
@@ -56,9 +56,9 @@ export async function readPreparation(community: string, id: string): Promise<Pr
 
 /** Loads slip counts in natural order of building and stairwell. Returns an empty list if access is denied. */
 export async function readStairs(community: string, poll: string): Promise<readonly Schema<'SlipsOfStair'>[]> {
-  const request = read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', { params: { path: { community, poll } } }),
-  );
+  const request = api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', {
+    params: { path: { community, poll } },
+  });
   const { stairs } = await request.catch((reason: unknown) =>
     reason instanceof Refused && reason.status === 403 ? { stairs: [] } : Promise.reject(reason as Error),
   );

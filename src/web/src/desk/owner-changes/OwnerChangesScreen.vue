@@ -9,7 +9,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { orNone, useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { loadRollChanges } from '../news/load.ts';
 import NewsButton from '../news/NewsButton.vue';
@@ -29,7 +29,7 @@ const mayDecide = computed<boolean>(() =>
 );
 const waitingQuery = useQuery(() => {
   const params = { path: { community, poll } };
-  return read(api.POST('/api/v1/communities/{community}/polls/{poll}/owner-changes/look', { params }));
+  return api.POST('/api/v1/communities/{community}/polls/{poll}/owner-changes/look', { params });
 });
 
 /** Decided changes stay on the screen, because they show the next step. */
@@ -52,7 +52,7 @@ const { sending, problem, send } = useForm();
 const findFlat = (): Promise<void> =>
   send(async () => {
     const params = { path: { community }, query: { unit: enteredFlat.value } };
-    const card = await orNone(read(api.GET('/api/v1/communities/{community}/roll/card', { params })));
+    const card = await orNone(api.GET('/api/v1/communities/{community}/roll/card', { params }));
     flat.value = card?.unit;
     isFlatMissing.value = !card;
   });

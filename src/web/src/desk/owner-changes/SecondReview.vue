@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { labelled } from '../words.ts';
 import { loadWork } from '../work.ts';
 import { REMOVAL_TEXTS, TEXTS } from './words.ts';
@@ -28,12 +28,12 @@ function submit(verdict: Verdict): Promise<unknown> {
   if ('claim' in subject) {
     const params = { path: { community, claim: subject.claim }, header };
     const body = { verdict };
-    return read(api.POST('/api/v1/communities/{community}/claims/{claim}/second-review', { params, body }));
+    return api.POST('/api/v1/communities/{community}/claims/{claim}/second-review', { params, body });
   }
 
   const params = { path: { community, poll: subject.poll }, header };
   const body = { change: subject.change, verdict };
-  return read(api.POST('/api/v1/communities/{community}/polls/{poll}/owner-changes/review', { params, body }));
+  return api.POST('/api/v1/communities/{community}/polls/{poll}/owner-changes/review', { params, body });
 }
 
 const decide = (verdict: Verdict): Promise<void> =>

@@ -4,7 +4,7 @@ import { ref, useId, watch } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { nameBuilding } from '../words.ts';
 import { loadWork } from '../work.ts';
 import type { PollPath } from './papers.ts';
@@ -18,7 +18,7 @@ const id = useId();
 const building = ref<string>();
 const handOuts = useQuery(() => {
   const query = building.value === undefined ? {} : { building: building.value };
-  return read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/hand-outs', { params: { path, query } }));
+  return api.GET('/api/v1/communities/{community}/polls/{poll}/papers/hand-outs', { params: { path, query } });
 });
 watch([building, () => issuedCount], () => handOuts.again());
 

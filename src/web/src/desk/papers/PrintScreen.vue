@@ -7,7 +7,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import type { ListQuery } from '../pages.ts';
@@ -36,11 +36,9 @@ const reprint = (number: number): Promise<void> =>
   });
 
 const loadPage = ({ q, cursor }: ListQuery) =>
-  read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/papers/list', {
-      params: { ...params, query: { ...(q && { q }), ...(cursor && { cursor }), count: true } },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/polls/{poll}/papers/list', {
+    params: { ...params, query: { ...(q && { q }), ...(cursor && { cursor }), count: true } },
+  });
 </script>
 
 <template>

@@ -7,7 +7,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { PollPath } from './papers.ts';
 import { DISPUTE, SURPLUS } from './scan-words.ts';
 import VerdictLine from './VerdictLine.vue';
@@ -20,7 +20,7 @@ const emit = defineEmits<{ changed: [] }>();
 const params = { path };
 const review = useQuery(async () => {
   if (papers.balance.issued === 0) return undefined;
-  return read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/review', { params }));
+  return api.GET('/api/v1/communities/{community}/polls/{poll}/papers/review', { params });
 });
 watch(
   () => papers,

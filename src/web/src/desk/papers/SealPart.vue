@@ -7,7 +7,7 @@ import TickField from '../../base/parts/TickField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, download, read } from '../client.ts';
+import { api, download, fileBody } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
@@ -35,23 +35,18 @@ const sendChange = (request: () => Promise<unknown>): Promise<void> => send(() =
 
 const print = (): Promise<void> =>
   send(async () => {
-    sheet.value = await read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/papers/sheet', { params, parseAs: 'text' }),
-    );
+    sheet.value = await api.GET('/api/v1/communities/{community}/polls/{poll}/papers/sheet', {
+      params,
+      parseAs: 'text',
+    });
   });
 
 async function upload(event: Event): Promise<void> {
   const input = event.target as HTMLInputElement;
   const file = input.files?.[0];
-  const headers = { 'Content-Type': 'application/octet-stream' };
   if (file)
     await sendChange(() =>
-      api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/scan', {
-        params,
-        headers,
-        body: '',
-        bodySerializer: () => file,
-      }),
+      api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/scan', { params, ...fileBody(file) }),
     );
   input.value = '';
 }

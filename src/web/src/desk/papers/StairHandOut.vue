@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import FolderPart from '../parts/FolderPart.vue';
 import { nameStair } from '../words.ts';
@@ -32,12 +32,10 @@ const { sending, problem, key, send } = useForm();
 async function record(photos: readonly File[]): Promise<void> {
   const body = { building: stairwell.building, stair: stairwell.stair, except: [...unticked] };
   await send(async () => {
-    const { folder } = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/papers/hand-outs', {
-        params: { path, header: key(body) },
-        body,
-      }),
-    );
+    const { folder } = await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/hand-outs', {
+      params: { path, header: key(body) },
+      body,
+    });
     await uploadDocuments({ ...path, folder }, photos);
   });
 

@@ -4,7 +4,7 @@ import { computed, watch } from 'vue';
 import { room } from '../../base/figures.ts';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { listed } from '../words.ts';
 import { UNMATCHED } from './words.ts';
@@ -12,7 +12,7 @@ import { UNMATCHED } from './words.ts';
 const { path, boxes } = defineProps<{ path: { community: string; poll: string }; boxes: Schema<'Boxes'> }>();
 
 const unmatchedQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/polls/{poll}/ticks/unmatched', { params: { path } })),
+  api.GET('/api/v1/communities/{community}/polls/{poll}/ticks/unmatched', { params: { path } }),
 );
 const stage = computed(() => unmatchedQuery.value?.stage);
 const flats = computed(() => (unmatchedQuery.value?.flats ?? []).map(({ address }) => room(address)));

@@ -1,7 +1,6 @@
 /** Issues paper ballots, creating their serials as they are needed. */
 import { asRefused, type Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
-import { readWhole } from '../whole.ts';
+import { api, readAll } from '../client.ts';
 import type { PaperOverview, PollPath } from './papers.ts';
 
 /** The maximum number of serials that the service creates per request. */
@@ -16,7 +15,7 @@ export function suggestBoxNames({ details: { contact }, boxes }: Omit<PaperOverv
 
 async function addStock(path: PollPath, needed: number): Promise<void> {
   const params = { path };
-  const { balance } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers', { params }));
+  const { balance } = await api.GET('/api/v1/communities/{community}/polls/{poll}/papers', { params });
   const count = Math.min(Math.max(1, needed - balance.unused), MAX_BATCH_SIZE);
   await api.POST('/api/v1/communities/{community}/polls/{poll}/papers', { params, body: { count } });
 }
@@ -31,9 +30,10 @@ export async function issuePapers(
   // Another teller may use the new stock first.
   for (;;) {
     try {
-      const { papers } = await read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/papers/issue', { params: { path, header }, body }),
-      );
+      const { papers } = await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/issue', {
+        params: { path, header },
+        body,
+      });
       return papers;
     } catch (reason) {
       if (asRefused(reason).code !== 'papers_out') throw reason;
@@ -53,13 +53,7 @@ export async function issueMissingPapers(path: PollPath, numbers: number[], boxN
   } catch (reason) {
     if (asRefused(reason).code !== 'paper_issued') throw reason;
 
-    const papers = await readWhole((cursor) =>
-      read(
-        api.GET('/api/v1/communities/{community}/polls/{poll}/papers/list', {
-          params: { path, query: { limit: 200, ...(cursor && { cursor }) } },
-        }),
-      ),
-    );
+    const papers = await readAll('/api/v1/communities/{community}/polls/{poll}/papers/list', { path });
     const holders = new Set(papers.map(({ number }) => number));
     const missing = numbers.filter((number) => !holders.has(number));
     if (missing.length > 0) await issueTo(missing);
@@ -69,5 +63,5 @@ export async function issueMissingPapers(path: PollPath, numbers: number[], boxN
 /** Returns the printable ballots. Several ballots come with a signature list for each stairwell. */
 export function readBallots(path: PollPath, body: Schema<'VoterFilter'>): Promise<string> {
   const params = { path, query: { lists: (body.numbers?.length ?? 0) > 1 } };
-  return read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' }));
+  return api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' });
 }

@@ -1,7 +1,7 @@
 /** Loads a poll with the state of its paper ballots and boxes. */
 import { computed } from 'vue';
 import { useQuery, type Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import './papers.css';
 
@@ -19,9 +19,9 @@ export interface PaperOverview {
 export async function readOverview(path: PollPath): Promise<PaperOverview> {
   const params = { path };
   const [details, papers, boxes] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers', { params })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/papers', { params }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params }),
   ]);
   return { details, papers, boxes };
 }

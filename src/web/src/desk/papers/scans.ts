@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { randomKey } from '../../base/form.ts';
 import { asRefused } from '../../base/query.ts';
 import type { Bilingual } from '../../i18n/text.ts';
-import { api, isClockDoubted, read } from '../client.ts';
+import { api, isClockDoubted } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { session } from '../session.ts';
 import type { PollPath } from './papers.ts';
@@ -55,12 +55,10 @@ export function useScans(path: PollPath, { onRecorded, onRefused }: Listener) {
     fields.surplus = fields.surplus.filter((held) => held.serial !== serial);
 
     try {
-      const received = await read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/papers/return', {
-          params,
-          body: { serial, envelope, ...(box && { box }) },
-        }),
-      );
+      const received = await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/return', {
+        params,
+        body: { serial, envelope, ...(box && { box }) },
+      });
       return toVerdict(serial, envelope, received);
     } catch (reason) {
       const refusal = asRefused(reason);

@@ -2,7 +2,7 @@
 import { room } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { PollPath } from './papers.ts';
 import { DISPUTE, SCAN } from './scan-words.ts';
 import { STATES, TEXTS } from './words.ts';
@@ -61,9 +61,9 @@ export async function explainRefusal(
   serial: string,
   { code, message }: { code: string; message: string },
 ): Promise<Verdict> {
-  const found = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/look-up', { params: { path }, body: { serial } }),
-  ).catch(() => undefined);
+  const found = await api
+    .POST('/api/v1/communities/{community}/polls/{poll}/papers/look-up', { params: { path }, body: { serial } })
+    .catch(() => undefined);
 
   const verdict = {
     ...refuse(serial, ADVICE[code] ?? bilingual(message, message)),
@@ -75,11 +75,9 @@ export async function explainRefusal(
 
 /** Reverses a rejection, or reports, confirms or drops a fault in a valid envelope. */
 export async function judgeAgain(path: PollPath, serial: string, envelope: Condition): Promise<Verdict> {
-  const received = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/reversals', {
-      params: { path },
-      body: { serial, envelope },
-    }),
-  );
+  const received = await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/reversals', {
+    params: { path },
+    body: { serial, envelope },
+  });
   return { ...toVerdict(serial, envelope, received), ...(isFault(envelope) && { word: DISPUTE.noted }) };
 }

@@ -4,7 +4,7 @@ import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, download, read } from '../client.ts';
+import { api, download } from '../client.ts';
 import { removeDocument, SCANS, takeFiles, uploadDocuments } from '../documents.ts';
 import { saveBytes } from '../file.ts';
 import { tell } from '../told.ts';
@@ -22,7 +22,7 @@ const emit = defineEmits<{ changed: [] }>();
 
 const path = { community, poll, folder };
 const folderQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', { params: { path } })),
+  api.GET('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', { params: { path } }),
 );
 const { sending, problem, send } = useForm();
 

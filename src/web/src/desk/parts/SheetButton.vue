@@ -4,7 +4,7 @@ import { nextTick, shallowRef, useTemplateRef } from 'vue';
 import type { operations } from '../../api/types.ts';
 import { useForm } from '../../base/form.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import SheetView from './SheetView.vue';
 
 const { community, poll, sheet, name, before } = defineProps<{
@@ -23,12 +23,10 @@ const { sending, problem, send } = useForm();
 const show = (): Promise<void> =>
   send(async () => {
     await before?.();
-    html.value = await read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', {
-        params: { path: { community, poll, sheet } },
-        parseAs: 'text',
-      }),
-    );
+    html.value = await api.GET('/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}', {
+      params: { path: { community, poll, sheet } },
+      parseAs: 'text',
+    });
   });
 
 async function close(): Promise<void> {

@@ -4,12 +4,12 @@ import { RouterLink } from 'vue-router';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 
 const { community } = defineProps<{ community: string }>();
 const warnings = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/account-warnings', { params: { path: { community } } })),
+  api.GET('/api/v1/communities/{community}/account-warnings', { params: { path: { community } } }),
 );
 
 function describeFrequentAccess({ name, count, began_at: beganAt }: Schema<'ManyLooks'>): Bilingual {

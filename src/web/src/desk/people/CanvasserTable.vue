@@ -6,7 +6,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useRepeat } from '../repeat.ts';
 import InvitationPart from '../team/InvitationPart.vue';
 import { TEXTS as TEAM_TEXTS } from '../team/words.ts';
@@ -86,7 +86,7 @@ useRepeat(() => pending.value.length > 0, refresh);
 async function createLink(source: number | string, name: string, assigned: readonly string[]): Promise<void> {
   const body = { role: 'canvasser', name, buildings: [...assigned], ...(poll && { poll }) };
   const params = { path: { community }, header: key([source, body]) };
-  const { id, link } = await read(api.POST('/api/v1/communities/{community}/invitations', { params, body }));
+  const { id, link } = await api.POST('/api/v1/communities/{community}/invitations', { params, body });
   links.set(id, link);
 }
 

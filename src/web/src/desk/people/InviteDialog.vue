@@ -8,7 +8,7 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { COMMON_TEXTS } from '../../base/words.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import type { Grant } from '../screen.ts';
@@ -65,9 +65,10 @@ const createPendingLinks = (): Promise<void> =>
 
       // Two people can have the same name, so the idempotency key includes the invitation's position.
       const header = key([links.value.length, body]);
-      const link = await read(
-        api.POST('/api/v1/communities/{community}/invitations', { params: { path: { community }, header }, body }),
-      );
+      const link = await api.POST('/api/v1/communities/{community}/invitations', {
+        params: { path: { community }, header },
+        body,
+      });
 
       links.value = [...links.value, { name, link }];
       pendingNames.value = pendingNames.value.slice(1);

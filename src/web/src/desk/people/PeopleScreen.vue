@@ -10,7 +10,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { useRepeat } from '../repeat.ts';
 import type { Role } from '../screen.ts';
@@ -57,7 +57,7 @@ const staffQuery = useQuery(async () => {
     invitableRoles.value.length > 0 ? readInvitations(community) : [],
     // Operators and auditors cannot view the roll's buildings.
     hasRole('chair', 'member', 'supervisor', 'teller') ? readBuildings(community) : [],
-    read(api.GET('/api/v1/communities/{community}/office', { params: { path: { community } } })),
+    api.GET('/api/v1/communities/{community}/office', { params: { path: { community } } }),
   ]);
 
   return {

@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { session } from '../session.ts';
@@ -45,7 +45,7 @@ const revealPhone = (): Promise<void> =>
     const body = { purpose: 'call' };
     const params = { path: { community, account: person.account } };
     phone.value =
-      (await read(api.POST('/api/v1/communities/{community}/staff/{account}/contact', { params, body }))).phone ?? null;
+      (await api.POST('/api/v1/communities/{community}/staff/{account}/contact', { params, body })).phone ?? null;
   });
 
 const link = shallowRef<Schema<'Link'>>();
@@ -53,24 +53,20 @@ const createResetLink = (): Promise<void> =>
   send(async () => {
     if (!person) return;
     const params = { path: { community, account: person.account }, header: key('reset') };
-    link.value = await read(api.POST('/api/v1/communities/{community}/staff/{account}/reset', { params }));
+    link.value = await api.POST('/api/v1/communities/{community}/staff/{account}/reset', { params });
   });
 
 const remove = ({ account, name, role, version }: Colleague): Promise<void> =>
   send(async () => {
     const header = { 'If-Match': `"${version}"` };
     if (role === 'property_company')
-      await read(
-        api.DELETE('/api/v1/communities/{community}/company-staff/{account}', {
-          params: { path: { community, account } },
-        }),
-      );
+      await api.DELETE('/api/v1/communities/{community}/company-staff/{account}', {
+        params: { path: { community, account } },
+      });
     else
-      await read(
-        api.DELETE('/api/v1/communities/{community}/staff/{account}/roles/{role}', {
-          params: { path: { community, account, role }, header },
-        }),
-      );
+      await api.DELETE('/api/v1/communities/{community}/staff/{account}/roles/{role}', {
+        params: { path: { community, account, role }, header },
+      });
 
     // The user may have just lost access to this community.
     if (isSelf && !revocableRoles.includes(role)) return location.assign('/desk');

@@ -9,7 +9,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { asRefused, useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { readRulings } from '../rulings/rulings.ts';
 import TellerQuota from '../team/TellerQuota.vue';
@@ -83,9 +83,8 @@ const busy = ref(false);
 
 async function setAppointed(person: Colleague, serves: boolean): Promise<void> {
   const params = { path: { community, poll, account: person.account, role: person.role } };
-  if (serves)
-    await read(api.PUT('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params }));
-  else await read(api.DELETE('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params }));
+  if (serves) await api.PUT('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params });
+  else await api.DELETE('/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}', { params });
 }
 
 /** Appoints or removes people one at a time, continuing after any failure. */
@@ -129,7 +128,7 @@ const unconfirmed = useQuery(async () => {
   if (hasEnded.value || !isInGroup(context.community.value)) return [];
 
   const params = { path: { community, poll } };
-  const { questions } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/staff-questions', { params }));
+  const { questions } = await api.GET('/api/v1/communities/{community}/polls/{poll}/staff-questions', { params });
   return questions.filter(({ kind }) => kind === 'invitation').map(({ account }) => account);
 });
 watch(canvassers, () => unconfirmed.again());

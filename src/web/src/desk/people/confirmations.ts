@@ -1,6 +1,6 @@
 import { watch } from 'vue';
 import { useQuery, type Query, type Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { work } from '../work.ts';
 import type { Question } from './confirmation-words.ts';
 
@@ -10,7 +10,7 @@ export const isConsent = ({ kind }: Question): boolean => kind === 'allow_reset'
 /** Loads a poll's questions, and reloads them together with the tasks. */
 export function useQuestions(path: { community: string; poll: string }): Query<Schema<'StaffQuestions'>> {
   const query = useQuery(() =>
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/staff-questions', { params: { path } })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/staff-questions', { params: { path } }),
   );
   watch(work, () => query.again());
   return query;

@@ -2,10 +2,9 @@
 import type { RowOf, Schema } from '../../base/query.ts';
 import { toBuildingKey } from '../../base/spelling.ts';
 import type { Bilingual } from '../../i18n/text.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, readAll, versioned } from '../client.ts';
 import type { Grant, Role } from '../screen.ts';
 import { learnWhoIAm } from '../session.ts';
-import { readWhole } from '../whole.ts';
 import { listed, nameBuilding } from '../words.ts';
 
 /** A staff member in one role. Someone with several roles has an entry for each. */
@@ -15,23 +14,11 @@ export type Colleague = Omit<RowOf<'/api/v1/communities/{community}/staff'>, 'ro
 export type Invitation = RowOf<'/api/v1/communities/{community}/invitations'>;
 
 export const readStaff = (community: string): Promise<Colleague[]> =>
-  readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/staff', {
-        params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } },
-      }),
-    ),
-  );
+  readAll('/api/v1/communities/{community}/staff', { path: { community } });
 
 /** Loads the property company's accounts in the same format as staff. */
 export async function readCompany(community: string): Promise<Colleague[]> {
-  const accounts = await readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/company-staff', {
-        params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } },
-      }),
-    ),
-  );
+  const accounts = await readAll('/api/v1/communities/{community}/company-staff', { path: { community } });
   return accounts.map((account) => ({
     ...account,
     role: 'property_company',
@@ -42,22 +29,16 @@ export async function readCompany(community: string): Promise<Colleague[]> {
 }
 
 export const readInvitations = (community: string): Promise<Invitation[]> =>
-  readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/invitations', {
-        params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } },
-      }),
-    ),
-  );
+  readAll('/api/v1/communities/{community}/invitations', { path: { community } });
 
 export async function withdrawInvitation(community: string, invitation: string): Promise<void> {
   const params = { path: { community, invitation } };
-  await read(api.DELETE('/api/v1/communities/{community}/invitations/{invitation}', { params }));
+  await api.DELETE('/api/v1/communities/{community}/invitations/{invitation}', { params });
 }
 
 export async function readBuildings(community: string): Promise<readonly Schema<'Building'>[]> {
   const params = { path: { community } };
-  return (await read(api.GET('/api/v1/communities/{community}/roll/buildings', { params }))).items;
+  return (await api.GET('/api/v1/communities/{community}/roll/buildings', { params })).items;
 }
 
 /** Whether it is too late to appoint canvassers for a poll in this state. */
@@ -66,13 +47,11 @@ export const isCounted = (state: string | undefined): boolean =>
 
 /** Makes the signed-in operator the chair by creating an invitation and accepting it immediately. */
 export async function becomeChair(community: string, header: Readonly<Record<string, string>>): Promise<void> {
-  const { link } = await read(
-    api.POST('/api/v1/communities/{community}/invitations', {
-      params: { path: { community }, header },
-      body: { role: 'chair' },
-    }),
-  );
-  await read(api.POST('/api/v1/invitations/join', { body: { secret: new URL(link).hash.slice(1) } }));
+  const { link } = await api.POST('/api/v1/communities/{community}/invitations', {
+    params: { path: { community }, header },
+    body: { role: 'chair' },
+  });
+  await api.POST('/api/v1/invitations/join', { body: { secret: new URL(link).hash.slice(1) } });
   await learnWhoIAm();
 }
 
@@ -114,11 +93,9 @@ export async function assign(
   version: number,
 ): Promise<number> {
   const params = { path: { community, account, role: 'canvasser' }, header: { 'If-Match': `"${version}"` } };
-  const { version: etag } = await readVersion(
-    api.PUT('/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings', {
-      params,
-      body: { buildings: [...buildings] },
-    }),
+  const { version: etag } = await versioned.PUT(
+    '/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings',
+    { params, body: { buildings: [...buildings] } },
   );
 
   // A proxy that compresses the response turns "2" into W/"2" or "2-gzip".
@@ -127,10 +104,4 @@ export async function assign(
 
 /** Loads the tellers and canvassers appointed for a poll. */
 export const readAppointedStaff = (community: string, poll: string) =>
-  readWhole((cursor) =>
-    read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/staff', {
-        params: { path: { community, poll }, query: { limit: 200, ...(cursor && { cursor }) } },
-      }),
-    ),
-  );
+  readAll('/api/v1/communities/{community}/polls/{poll}/staff', { path: { community, poll } });

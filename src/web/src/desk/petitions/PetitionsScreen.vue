@@ -10,7 +10,7 @@ import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import { STATES, TITLES, type Petition } from '../../base/petition.ts';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { startPollWithText } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
@@ -23,7 +23,7 @@ import { citePetition, POLL_TITLE, TEXTS } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const context = usePlace();
 const petitionsQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })),
+  api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } }),
 );
 const router = useRouter();
 const handedInCount = computed(

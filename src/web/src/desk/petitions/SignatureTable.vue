@@ -16,7 +16,7 @@ import {
 import { saveBytes } from '../../base/save.ts';
 import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
-import { api, download, read } from '../client.ts';
+import { api, download } from '../client.ts';
 import { TEXTS } from './words.ts';
 
 const { community, petition } = defineProps<{ community: string; petition: string }>();
@@ -24,9 +24,9 @@ const details = shallowRef<PetitionDetails>();
 const { sending, problem, send } = useForm();
 
 async function load(): Promise<void> {
-  details.value = await read(
-    api.GET('/api/v1/communities/{community}/petitions/{petition}', { params: { path: { community, petition } } }),
-  );
+  details.value = await api.GET('/api/v1/communities/{community}/petitions/{petition}', {
+    params: { path: { community, petition } },
+  });
 }
 
 async function saveEvidence(): Promise<void> {

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import TrusteesPart from '../opening/TrusteesPart.vue';
 import { rolesIn, usePlace } from '../work.ts';
 
@@ -12,11 +12,9 @@ defineEmits<{ changed: [] }>();
 const context = usePlace();
 const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const trustees = useQuery(() =>
-  read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', {
-      params: { path: { community, poll: count.poll } },
-    }),
-  ),
+  api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', {
+    params: { path: { community, poll: count.poll } },
+  }),
 );
 </script>
 

@@ -13,7 +13,7 @@ import { listCaveats, listCurrentItems } from '../../public/result/current.ts';
 import { tiedElection } from '../../public/result/lot.ts';
 import ResultView from '../../public/result/ResultView.vue';
 import { tagOf } from '../../public/result/verdict.ts';
-import { api, download, read } from '../client.ts';
+import { api, download } from '../client.ts';
 import { maySeeExactFigures, saveFullRecord } from '../exact-figures.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
@@ -42,9 +42,7 @@ const resultQuery = useQuery(async () => {
   const progress = await readProgress(community, poll);
   const { state } = progress.timeline;
   const count =
-    state === 'closed'
-      ? await read(api.GET('/api/v1/public/polls/{poll}/count', { params: { path: { poll } } }))
-      : undefined;
+    state === 'closed' ? await api.GET('/api/v1/public/polls/{poll}/count', { params: { path: { poll } } }) : undefined;
   const counted = isCounted(state) ? await readResult(poll) : undefined;
   const wantsExact = counted?.result.edition === 'public' && maySeeExactFigures(context.community.value);
   return { progress, count, counted, exact: wantsExact ? await readExactResult(community, poll) : undefined };

@@ -5,7 +5,7 @@ import { useRouter } from 'vue-router';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import type { Result } from '../../public/result/shape.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import ReasonDialog from '../roll/ReasonDialog.vue';
 import { tell } from '../told.ts';
@@ -25,11 +25,9 @@ const isOpen = ref(false);
 const router = useRouter();
 async function startRunOff(_: string, header: Readonly<Record<string, string>>): Promise<void> {
   const { community } = poll;
-  const { id } = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/run-off', {
-      params: { path: { community, poll: poll.id }, header },
-    }),
-  );
+  const { id } = await api.POST('/api/v1/communities/{community}/polls/{poll}/run-off', {
+    params: { path: { community, poll: poll.id }, header },
+  });
 
   await loadWork();
   await router.push(linkTo('', community, id));

@@ -8,7 +8,7 @@ import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import type { Committee } from '../../public/result/shape.ts';
 import TieLotView from '../../public/result/TieLotView.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NewsButton from '../news/NewsButton.vue';
 import { describeTieLot } from '../news/texts.ts';
@@ -31,7 +31,7 @@ const emit = defineEmits<{ changed: [] }>();
 const params = { path: { community, poll } };
 const tieBreak = useQuery(async () => {
   const [{ rules }, polls] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params }),
     listPolls(community),
   ]);
 
@@ -41,7 +41,7 @@ const tieBreak = useQuery(async () => {
     .filter(({ state }) => state !== 'cancelled');
   const laterDetails = await Promise.all(
     laterPolls.map(({ id }) =>
-      read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll: id } } })),
+      api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll: id } } }),
     ),
   );
 
@@ -65,9 +65,9 @@ function showLot(): void {
 
 const router = useRouter();
 async function beginRevote(_: string, header: Readonly<Record<string, string>>): Promise<void> {
-  const { id } = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/revote', { params: { ...params, header } }),
-  );
+  const { id } = await api.POST('/api/v1/communities/{community}/polls/{poll}/revote', {
+    params: { ...params, header },
+  });
   await loadWork();
   await router.push(linkTo('', community, id));
 }

@@ -1,17 +1,17 @@
 import { asRefused, orNone, type Schema } from '../../base/query.ts';
 import type { Result } from '../../public/result/shape.ts';
-import { api, download, read } from '../client.ts';
+import { api, download } from '../client.ts';
 
 /** Loads a poll's public result, along with the tie-breaking draw if one has been announced. */
 export async function readResult(poll: string): Promise<{ result: Result; lot: Schema<'TieLot'> | null }> {
   const params = { path: { poll } };
-  const result = await read(api.GET('/api/v1/public/polls/{poll}/result', { params }));
+  const result = await api.GET('/api/v1/public/polls/{poll}/result', { params });
   const isTied = result.certified.items.some(
     (item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0,
   );
   return {
     result,
-    lot: isTied ? await orNone(read(api.GET('/api/v1/public/polls/{poll}/tie-lot', { params }))) : null,
+    lot: isTied ? await orNone(api.GET('/api/v1/public/polls/{poll}/tie-lot', { params })) : null,
   };
 }
 
@@ -22,7 +22,7 @@ export async function readExactResult(
 ): Promise<{ result: Result; certificate: Uint8Array } | undefined> {
   try {
     const [result, certificate] = await Promise.all([
-      read(api.GET('/api/v1/communities/{community}/polls/{poll}/result', { params: { path: { community, poll } } })),
+      api.GET('/api/v1/communities/{community}/polls/{poll}/result', { params: { path: { community, poll } } }),
       download(`/api/v1/communities/${community}/polls/${poll}/certificate.jws`),
     ]);
     return { result, certificate: new Uint8Array(await certificate.arrayBuffer()) };

@@ -6,10 +6,9 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api, readAll } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
-import { readWhole } from '../whole.ts';
 import ChangesTable from './ChangesTable.vue';
 import RollTabs from './RollTabs.vue';
 import { TEXTS, versionName } from './words.ts';
@@ -19,17 +18,9 @@ const route = useRoute();
 const router = useRouter();
 
 const versionsQuery = useQuery(async () => {
-  const loadVersions = (cursor: string | undefined) =>
-    read(
-      api.GET('/api/v1/communities/{community}/roll/versions', {
-        params: { path: { community }, query: { limit: 200, ...(cursor && { cursor }) } },
-      }),
-    );
   const [current, all] = await Promise.all([
-    read(
-      api.GET('/api/v1/communities/{community}/roll/versions/{version}', { params: { path: { community, version } } }),
-    ),
-    readWhole(loadVersions),
+    api.GET('/api/v1/communities/{community}/roll/versions/{version}', { params: { path: { community, version } } }),
+    readAll('/api/v1/communities/{community}/roll/versions', { path: { community } }),
   ]);
 
   return { current, older: all.filter(({ number }) => number < current.number) };
@@ -40,14 +31,12 @@ const chooseBaseVersion = (event: Event): Promise<unknown> =>
   router.replace({ query: { since: (event.target as HTMLSelectElement).value } });
 
 const loadPage = ({ cursor }: ListQuery) =>
-  read(
-    api.GET('/api/v1/communities/{community}/roll/versions/{version}/changes', {
-      params: {
-        path: { community, version },
-        query: { limit: 100, ...(since.value && { since: since.value }), ...(cursor && { cursor }) },
-      },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/roll/versions/{version}/changes', {
+    params: {
+      path: { community, version },
+      query: { limit: 100, ...(since.value && { since: since.value }), ...(cursor && { cursor }) },
+    },
+  });
 </script>
 
 <template>

@@ -7,7 +7,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
@@ -87,9 +87,10 @@ async function findNames(positions: readonly number[]): Promise<string[]> {
   if (positions.length === 0) return [];
 
   const params = { path: { community, unit } };
-  const current = await read(
-    api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', { params, body: { purpose: 'identity' } }),
-  );
+  const current = await api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', {
+    params,
+    body: { purpose: 'identity' },
+  });
 
   return current.owners.filter((_, position) => positions.includes(position)).map(({ name }) => name);
 }
@@ -113,9 +114,7 @@ function correct(): Promise<void> | undefined {
   return send(async () => {
     const params = { path: { community, unit } };
     if (!isConfirmed && (leaveOut.value || people.length > 0)) {
-      const effects = await read(
-        api.POST('/api/v1/communities/{community}/roll/units/{unit}/preview', { params, body }),
-      );
+      const effects = await api.POST('/api/v1/communities/{community}/roll/units/{unit}/preview', { params, body });
       const removed = await findNames(effects.removed_owners ?? []);
       const dropsPhone = people.some(({ id_number, phone }) => id_number && !phone) && effects.changed_phones > 0;
       if (effects.lapsing_lines > 0 || removed.length > 0 || dropsPhone) {
@@ -124,13 +123,11 @@ function correct(): Promise<void> | undefined {
       }
     }
 
-    await read(
-      api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', {
-        params,
-        body,
-        headers: key({ unit, body }),
-      }),
-    );
+    await api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', {
+      params,
+      body,
+      headers: key({ unit, body }),
+    });
 
     area.value = '';
     owners.value = '';

@@ -7,7 +7,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import ChecksPart from '../checks/ChecksPart.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { Role } from '../screen.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
@@ -26,9 +26,9 @@ const { community, unit } = defineProps<{
 }>();
 
 const flatQuery = useQuery(async () => {
-  const card = read(
-    api.GET('/api/v1/communities/{community}/roll/card', { params: { path: { community }, query: { unit } } }),
-  );
+  const card = api.GET('/api/v1/communities/{community}/roll/card', {
+    params: { path: { community }, query: { unit } },
+  });
   return {
     card: await card.catch((reason: unknown): undefined => {
       if (!(reason instanceof Refused) || reason.status !== 404) throw reason;

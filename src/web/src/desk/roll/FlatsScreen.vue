@@ -5,7 +5,7 @@ import { useRoute, useRouter } from 'vue-router';
 import { area, building as nameBuilding, count, room } from '../../base/figures.ts';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import { isInGroup, usePlace } from '../work.ts';
@@ -21,18 +21,16 @@ const route = useRoute();
 const router = useRouter();
 
 const path = { community };
-const buildings = useQuery(() => read(api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path } })));
+const buildings = useQuery(() => api.GET('/api/v1/communities/{community}/roll/buildings', { params: { path } }));
 const building = computed(() => String(route.query['building'] ?? ''));
 const chooseBuilding = (event: Event): Promise<unknown> =>
   router.replace({ query: { ...route.query, building: (event.target as HTMLSelectElement).value || undefined } });
 
 const buildingFilter = computed(() => (building.value ? { building: building.value } : {}));
 const loadPage = (listQuery: ListQuery) =>
-  read(
-    api.GET('/api/v1/communities/{community}/roll/units', {
-      params: { path, query: { limit: 100, ...buildingFilter.value, ...listQuery } },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/roll/units', {
+    params: { path, query: { limit: 100, ...buildingFilter.value, ...listQuery } },
+  });
 
 const uses = computed(() => [
   { value: 'all', name: t(TEXTS.anyUse) },

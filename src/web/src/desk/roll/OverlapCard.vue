@@ -8,7 +8,7 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { DESK_TEXTS } from '../words.ts';
 import { loadWork } from '../work.ts';
 import { addressOf, linkToFlat } from './flats.ts';
@@ -35,9 +35,10 @@ const record = (): Promise<void> =>
   send(async () => {
     const body = { reason: reason.value };
     const params = { path: { community, version, pair: overlap.pair }, header: key(body) };
-    const saved = await read(
-      api.POST('/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}', { params, body }),
-    );
+    const saved = await api.POST('/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}', {
+      params,
+      body,
+    });
 
     decision.value = saved.decision ?? undefined;
     isEditing.value = false;

@@ -4,7 +4,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import NextTaskLink from '../today/NextTaskLink.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import NoRoll from './NoRoll.vue';
@@ -20,11 +20,9 @@ const names = useQuery(() => staffNames(community));
 const mayDecide = isInGroup(usePlace().community.value);
 
 const loadPage = (version: string, cursor: string | undefined) =>
-  read(
-    api.GET('/api/v1/communities/{community}/roll/versions/{version}/overlaps', {
-      params: { path: { community, version }, query: { ...(cursor && { cursor }) } },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/roll/versions/{version}/overlaps', {
+    params: { path: { community, version }, query: { ...(cursor && { cursor }) } },
+  });
 </script>
 
 <template>

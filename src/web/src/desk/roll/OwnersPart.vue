@@ -7,7 +7,7 @@ import type { Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { readMobile } from '../../public/objections/phone.ts';
 import { day } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { bracketed } from '../words.ts';
 import PhoneDialog from './PhoneDialog.vue';
 import { FLAT_TEXTS, PURPOSES } from './words.ts';
@@ -37,12 +37,10 @@ let lastPurpose = '';
 const revealOwners = (purpose: string): Promise<void> =>
   send(async () => {
     lastPurpose = purpose;
-    details.value = await read(
-      api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', {
-        params: { path: { community, unit } },
-        body: { purpose },
-      }),
-    );
+    details.value = await api.POST('/api/v1/communities/{community}/roll/units/{unit}/look', {
+      params: { path: { community, unit } },
+      body: { purpose },
+    });
   });
 
 watch(

@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { issuePapers, readBallots } from '../papers/issue.ts';
 import { ONE_SIDE } from '../papers/print-words.ts';
@@ -74,12 +74,10 @@ const print = (): Promise<void> =>
 
 const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
   send(async () => {
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/papers/hand-over', {
-        params: { path, header: key(serial) },
-        body: { serial },
-      }),
-    );
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/hand-over', {
+      params: { path, header: key(serial) },
+      body: { serial },
+    });
     emit('changed');
   });
 </script>

@@ -4,7 +4,7 @@ import { ref } from 'vue';
 import type { Form } from '../../base/form.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
 import { tell } from '../told.ts';
@@ -54,13 +54,11 @@ async function save(key: Form['key']): Promise<void> {
   };
 
   const params = { path: { community, unit } };
-  await read(
-    api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', {
-      params,
-      body,
-      headers: key({ unit, body }),
-    }),
-  );
+  await api.POST('/api/v1/communities/{community}/roll/units/{unit}/correct', {
+    params,
+    body,
+    headers: key({ unit, body }),
+  });
   tell(isRemoving.value ? TEXTS.removed : TEXTS.saved);
   emit('done');
 }

@@ -7,7 +7,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import KeptPart from '../import/KeptPart.vue';
 import FormDialog from '../parts/FormDialog.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
@@ -42,23 +42,19 @@ const describeUnlisted = (flats: number) =>
   bilingual(`还有 ${count(flats)} 户没有列出。`, `Flats not listed here: ${count(flats)}.`);
 
 const preview = useQuery(() =>
-  read(
-    api.GET('/api/v1/communities/{community}/roll/versions/{version}/preview', {
-      params: { path: { community, version } },
-    }),
-  ),
+  api.GET('/api/v1/communities/{community}/roll/versions/{version}/preview', {
+    params: { path: { community, version } },
+  }),
 );
 const reason = ref('');
 
 async function restore(key: Form['key']): Promise<void> {
   const body = { base, reason: reason.value };
-  await read(
-    api.POST('/api/v1/communities/{community}/roll/versions/{version}/restore', {
-      params: { path: { community, version } },
-      body,
-      headers: key({ version, body }),
-    }),
-  );
+  await api.POST('/api/v1/communities/{community}/roll/versions/{version}/restore', {
+    params: { path: { community, version } },
+    body,
+    headers: key({ version, body }),
+  });
   emit('done');
 }
 </script>

@@ -12,7 +12,7 @@ import { sendsNotices, service } from '../../base/service.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import SheetView from '../parts/SheetView.vue';
 import { tell } from '../told.ts';
@@ -42,12 +42,10 @@ const ACTIONS = {
     reasons: LOSSES,
     name: FLAT_TEXTS.replaceDo,
     act: async (because: ReplacementReason, header: Headers): Promise<void> => {
-      await read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip', {
-          params: { path: voter, header },
-          body: { because },
-        }),
-      );
+      await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip', {
+        params: { path: voter, header },
+        body: { because },
+      });
       sheet.value = undefined;
       if (!byAuthority) void print();
     },
@@ -60,11 +58,9 @@ const ACTIONS = {
     reasons: LOSSES,
     name: FLAT_TEXTS.send,
     act: async (_: ReplacementReason, header: Headers): Promise<void> => {
-      await read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send', {
-          params: { path: voter, header },
-        }),
-      );
+      await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send', {
+        params: { path: voter, header },
+      });
       sheet.value = undefined;
       tell(FLAT_TEXTS.sendTold);
     },
@@ -76,12 +72,10 @@ const ACTIONS = {
     reasons: LOSSES,
     name: FLAT_TEXTS.void,
     act: async (because: ReplacementReason, header: Headers): Promise<void> => {
-      await read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void', {
-          params: { path: voter, header },
-          body: { because },
-        }),
-      );
+      await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void', {
+        params: { path: voter, header },
+        body: { because },
+      });
       sheet.value = undefined;
       tell(FLAT_TEXTS.voidTold);
     },
@@ -125,12 +119,10 @@ const { sending, problem: handOverProblem, key, send } = useForm();
 const recordHandOver = (serial: string): Promise<void> =>
   send(async () => {
     const body = { serial, how: 'in_person' as const };
-    const { id } = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', {
-        params: { path, header: key(body) },
-        body,
-      }),
-    );
+    const { id } = await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries', {
+      params: { path, header: key(body) },
+      body,
+    });
 
     isSheetOpen.value = false;
     sheet.value = undefined;

@@ -5,7 +5,7 @@ import { area, people } from '../../base/figures.ts';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
@@ -21,11 +21,9 @@ const names = useQuery(() => staffNames(community));
 const newestId = ref('');
 
 async function loadPage({ cursor }: ListQuery) {
-  const rows = await read(
-    api.GET('/api/v1/communities/{community}/roll/versions', {
-      params: { path: { community }, query: { ...(cursor && { cursor }) } },
-    }),
-  );
+  const rows = await api.GET('/api/v1/communities/{community}/roll/versions', {
+    params: { path: { community }, query: { ...(cursor && { cursor }) } },
+  });
   if (!cursor) newestId.value = rows.items[0]?.id ?? '';
   return rows;
 }

@@ -5,7 +5,7 @@ import { Refused } from '../../base/api.ts';
 import type { Form } from '../../base/form.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { FLAT_TEXTS } from './words.ts';
 
@@ -43,12 +43,10 @@ const isVoided = ref(false);
 
 async function voidBallot(header: Headers): Promise<void> {
   try {
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot', {
-        params: { path: voter, header },
-        body: { reason: reason.value },
-      }),
-    );
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot', {
+      params: { path: voter, header },
+      body: { reason: reason.value },
+    });
   } catch (error) {
     if (error instanceof Refused && error.code === 'nothing_to_void') error.message = t(TEXTS.nothingToVoid);
     throw error;

@@ -4,7 +4,7 @@ import { area, people, room } from '../../base/figures.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import { rolesIn, usePlace } from '../work.ts';
@@ -22,11 +22,9 @@ const mayViewFlats = rolesIn(context.community.value).some((role) => role !== 'a
 
 const path = (version: string): string => `/api/v1/communities/${community}/roll/versions/${version}/voters`;
 const loadPage = (version: string, query: ListQuery) =>
-  read(
-    api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', {
-      params: { path: { community, version }, query: { limit: 100, ...query } },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/roll/versions/{version}/voters', {
+    params: { path: { community, version }, query: { limit: 100, ...query } },
+  });
 const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
   parking_counts ? with_parking : without_parking;
 </script>

@@ -1,6 +1,6 @@
 /** Prints an owner's slip and corrects its delivery records. */
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 export type Slip = Schema<'SlipListed'>;
 
@@ -12,13 +12,11 @@ export interface PrintedSlip {
 }
 
 export async function printSlip(community: string, poll: string, number: number): Promise<PrintedSlip> {
-  const html = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', {
-      params: { path: { community, poll } },
-      body: { number, size: 'whole' },
-      parseAs: 'text',
-    }),
-  );
+  const html = await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', {
+    params: { path: { community, poll } },
+    body: { number, size: 'whole' },
+    parseAs: 'text',
+  });
 
   // Requesting the serial separately would log a second access to the owner's credential.
   const serial = /class="serial">([^<]+)</.exec(html)?.[1] ?? '';
@@ -32,10 +30,8 @@ export async function retractDelivery(
   because: Schema<'WhyTakenBack'>,
   header: Readonly<Record<string, string>> = {},
 ): Promise<void> {
-  await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back', {
-      params: { path: { ...poll, delivery }, header },
-      body: { because },
-    }),
-  );
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back', {
+    params: { path: { ...poll, delivery }, header },
+    body: { because },
+  });
 }

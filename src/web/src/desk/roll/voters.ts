@@ -1,15 +1,15 @@
 /** Helpers for roll versions and their voters. */
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 export type Voter = Schema<'RollVoter'>;
 export type Version = Schema<'RollVersion'>;
 
 /** Returns the newest version, or `undefined` if no roll has been imported. */
 export async function newestVersion(community: string): Promise<Version | undefined> {
-  const { items } = await read(
-    api.GET('/api/v1/communities/{community}/roll/versions', { params: { path: { community }, query: { limit: 1 } } }),
-  );
+  const { items } = await api.GET('/api/v1/communities/{community}/roll/versions', {
+    params: { path: { community }, query: { limit: 1 } },
+  });
   return items[0];
 }
 

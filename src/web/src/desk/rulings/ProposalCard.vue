@@ -6,7 +6,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
 import { RULING_NAMES } from '../../public/result/ruling-words.ts';
 import RulingDetails from '../../public/result/RulingDetails.vue';
-import { api } from '../client.ts';
+import { api, fileBody } from '../client.ts';
 import { SCANS } from '../documents.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
@@ -47,12 +47,7 @@ async function uploadOrder(event: Event): Promise<void> {
   if (!file) return;
 
   await send(async () => {
-    await api.PUT('/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan', {
-      params,
-      headers: { 'Content-Type': 'application/octet-stream' },
-      body: '',
-      bodySerializer: () => file,
-    });
+    await api.PUT('/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan', { params, ...fileBody(file) });
     emit('changed');
   });
   input.value = '';

@@ -7,7 +7,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { useQuery } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
 import OrderScanButton from './OrderScanButton.vue';
@@ -22,7 +22,7 @@ const emit = defineEmits<{ changed: [] }>();
 const query = useQuery(async () => {
   const [rulings, { items }] = await Promise.all([
     readRulings(community, poll),
-    read(api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } } })),
+    api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } } }),
   ]);
   return { ...rulings, agenda: items };
 });

@@ -9,7 +9,7 @@ import { isShared } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { usePlace } from '../work.ts';
 import './scope.css';
 import {
@@ -45,7 +45,7 @@ const scope = defineModel<readonly Part[]>({ required: true });
 const id = useId();
 const community = usePlace().community.value?.community ?? '';
 const stairsQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } })),
+  api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } }),
 );
 
 const isPartial = ref(beginsWithPart || scope.value.length > 0);

@@ -4,7 +4,7 @@ import { shallowRef } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { toQueryString } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import SheetView from '../parts/SheetView.vue';
 import { TEXTS } from './words.ts';
@@ -19,9 +19,10 @@ const { sending, problem, wrong, send } = useForm();
 const print = (): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll }, query: sum };
-    html.value = await read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', { params, parseAs: 'text' }),
-    );
+    html.value = await api.GET('/api/v1/communities/{community}/polls/{poll}/shares/sheet', {
+      params,
+      parseAs: 'text',
+    });
   });
 const save = (): Promise<void> =>
   send(() =>

@@ -6,7 +6,7 @@ import { hasShares, money } from '../../base/money.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import AmountField from '../items/AmountField.vue';
 import './scope.css';
 import ShareButtons from './ShareButtons.vue';
@@ -17,11 +17,9 @@ const path = { community: poll.community, poll: poll.id };
 
 const lastPage = shallowRef<Schema<'Shares'>>();
 async function loadPage(cursor: string | undefined): Promise<Schema<'Shares'>> {
-  lastPage.value = await read(
-    api.GET('/api/v1/communities/{community}/polls/{poll}/shares', {
-      params: { path, query: cursor ? { cursor } : {} },
-    }),
-  );
+  lastPage.value = await api.GET('/api/v1/communities/{community}/polls/{poll}/shares', {
+    params: { path, query: cursor ? { cursor } : {} },
+  });
   return lastPage.value;
 }
 

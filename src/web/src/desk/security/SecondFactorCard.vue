@@ -9,7 +9,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { CODE_LABEL, requestOwnCode } from '../account/codes.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import SmsCodeField from '../entry/SmsCodeField.vue';
 import { linkTo } from '../link.ts';
 import FormDialog from '../parts/FormDialog.vue';
@@ -18,8 +18,8 @@ import { tell } from '../told.ts';
 
 const state = useQuery(async () => {
   const [factor, { phone }] = await Promise.all([
-    read(api.GET('/api/v1/system/second-factor')),
-    read(api.GET('/api/v1/me/profile')),
+    api.GET('/api/v1/system/second-factor'),
+    api.GET('/api/v1/me/profile'),
   ]);
   return { ...factor, hasPhone: phone !== undefined };
 });
@@ -28,7 +28,7 @@ const isSwitching = ref(false);
 const code = ref('');
 
 async function setEnabled(on: boolean): Promise<void> {
-  await read(api.PUT('/api/v1/system/second-factor', { body: { is_on: on, code: code.value } }));
+  await api.PUT('/api/v1/system/second-factor', { body: { is_on: on, code: code.value } });
   isSwitching.value = false;
   code.value = '';
   await state.again();

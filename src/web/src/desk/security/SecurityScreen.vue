@@ -5,13 +5,13 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import SignInTable from '../account/SignInTable.vue';
 import TokenList from '../account/TokenList.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import SecondFactorCard from './SecondFactorCard.vue';
 
 const loadPage = ({ q, cursor }: ListQuery) =>
-  read(api.GET('/api/v1/system/sign-ins', { params: { query: { ...(q && { q }), ...(cursor && { cursor }) } } }));
+  api.GET('/api/v1/system/sign-ins', { params: { query: { ...(q && { q }), ...(cursor && { cursor }) } } });
 const TEXTS = {
   heading: bilingual('登录安全', 'Sign-ins'),
   tokens: bilingual('程序令牌', 'API tokens'),

@@ -4,7 +4,7 @@ import { ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { labelled } from '../words.ts';
 import { TEXTS } from './words.ts';
 
@@ -19,8 +19,7 @@ const phone = ref<string | null>();
 const revealPhone = (): Promise<void> =>
   send(async () => {
     const request = { params: { path: { community, account } }, body: { purpose: 'call' } };
-    phone.value =
-      (await read(api.POST('/api/v1/communities/{community}/staff/{account}/contact', request))).phone ?? null;
+    phone.value = (await api.POST('/api/v1/communities/{community}/staff/{account}/contact', request)).phone ?? null;
   });
 </script>
 

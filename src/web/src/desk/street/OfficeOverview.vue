@@ -11,7 +11,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { toQueryString, useQuery } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import PageActions from '../parts/PageActions.vue';
 import NextFrame from '../timeline/NextFrame.vue';
@@ -31,7 +31,7 @@ const linkWithQueryParam = (name: string, value: string) => ({ query: { ...route
 
 const wantsFullSummary = ref(false);
 const summary = useQuery(() =>
-  read(api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: wantsFullSummary.value } } })),
+  api.GET('/api/v1/offices/{office}/summary', { params: { path, query: { complete: wantsFullSummary.value } } }),
 );
 const figures = computed(() => summary.value?.figures);
 
@@ -55,11 +55,9 @@ const nextStep = computed(() => {
 
 async function loadPage(cursor: string | undefined) {
   const { q, state, order } = filters.value;
-  const response = await read(
-    api.GET('/api/v1/offices/{office}/overview', {
-      params: { path, query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } },
-    }),
-  );
+  const response = await api.GET('/api/v1/offices/{office}/overview', {
+    params: { path, query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } },
+  });
   if (order && !q && !state && !cursor) mostUrgent.value = response.items[0];
   return response;
 }

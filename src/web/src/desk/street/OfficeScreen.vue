@@ -7,7 +7,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read, readVersion } from '../client.ts';
+import { api, versioned } from '../client.ts';
 import { tell } from '../told.ts';
 import { DESK_TEXTS } from '../words.ts';
 import OfficeCommunities from './OfficeCommunities.vue';
@@ -27,7 +27,7 @@ const path = { office };
 const fields = reactive({ name: '', district: '', address: '' });
 const officeQuery = useQuery(async () => {
   const [{ value: currentOffice, version }, allOffices] = await Promise.all([
-    readVersion(api.GET('/api/v1/offices/{office}', { params: { path } })),
+    versioned.GET('/api/v1/offices/{office}', { params: { path } }),
     readOffices(),
   ]);
   Object.assign(fields, {
@@ -46,7 +46,7 @@ const save = (version: string): Promise<void> =>
       address: fields.address,
       ...(fields.district && { district: fields.district }),
     };
-    await read(api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body }));
+    await api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body });
     await officeQuery.again();
     tell(TEXTS.officeSaved);
   });

@@ -8,14 +8,13 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type RowOf, type Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api, readAll } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { invitationWords, resetWords } from '../people/invitation-words.ts';
 import { TEXTS as PEOPLE } from '../people/words.ts';
 import { useRepeat } from '../repeat.ts';
 import { quiet } from '../told.ts';
-import { readWhole } from '../whole.ts';
 import { DESK_TEXTS } from '../words.ts';
 import type { Office } from './offices.ts';
 import { TEXTS } from './words.ts';
@@ -24,14 +23,11 @@ type Colleague = RowOf<'/api/v1/offices/{office}/staff'>;
 
 const { office } = defineProps<{ office: Office }>();
 const path = { office: office.id };
-const toPageOptions = (cursor: string | undefined) => ({
-  params: { path, query: { limit: 200, ...(cursor && { cursor }) } },
-});
 
 const staffQuery = useQuery(async () => {
   const [staff, invitations] = await Promise.all([
-    readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/staff', toPageOptions(cursor)))),
-    readWhole((cursor) => read(api.GET('/api/v1/offices/{office}/invitations', toPageOptions(cursor)))),
+    readAll('/api/v1/offices/{office}/staff', { path }),
+    readAll('/api/v1/offices/{office}/invitations', { path }),
   ]);
   return { staff, open: invitations.filter(({ state }) => state === 'open') };
 });
@@ -56,20 +52,16 @@ const sendAndReload = (request: () => Promise<unknown>): Promise<void> =>
 const invite = (): Promise<void> =>
   sendAndReload(async () => {
     const body = { name: invitee.value.trim() };
-    const link = await read(
-      api.POST('/api/v1/offices/{office}/invitations', { params: { path, header: key(body) }, body }),
-    );
+    const link = await api.POST('/api/v1/offices/{office}/invitations', { params: { path, header: key(body) }, body });
     shownLink.value = { link, words: invitationWords(office.name, 'supervisor', link.link, body.name) };
     invitee.value = '';
   });
 
 const resetPassword = ({ account, login, name }: Colleague): Promise<void> =>
   send(async () => {
-    const link = await read(
-      api.POST('/api/v1/offices/{office}/staff/{account}/reset', {
-        params: { path: { ...path, account }, header: key(account) },
-      }),
-    );
+    const link = await api.POST('/api/v1/offices/{office}/staff/{account}/reset', {
+      params: { path: { ...path, account }, header: key(account) },
+    });
     shownLink.value = { link, words: resetWords(login, link.link), resetFor: name };
   });
 

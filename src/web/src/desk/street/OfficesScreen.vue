@@ -9,7 +9,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { tell } from '../told.ts';
 import { readOffices, type Office } from './offices.ts';
@@ -31,7 +31,7 @@ const createOffice = (): Promise<void> =>
   send(async () => {
     const { kind, name, district } = fields;
     const body = { kind, name: name.trim(), ...(kind === 'street' && district && { district }) };
-    const { id } = await read(api.POST('/api/v1/offices', { params: { header: key(body) }, body }));
+    const { id } = await api.POST('/api/v1/offices', { params: { header: key(body) }, body });
     await router.push(linkTo(`offices/${id}`));
     tell(TEXTS.officeCreated);
   });

@@ -6,7 +6,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, isClockDoubted, read } from '../client.ts';
+import { api, isClockDoubted } from '../client.ts';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
@@ -50,7 +50,7 @@ function describeEnding(now: string): Bilingual {
   return bilingual(`现在确实是${zh}，到期的就截止`, `Confirm that it is ${en}, and close what is overdue`);
 }
 
-const readClock = (): Promise<Schema<'ClockState'>> => read(api.GET('/api/v1/system/clock'));
+const readClock = (): Promise<Schema<'ClockState'>> => api.GET('/api/v1/system/clock');
 const clock = useQuery(readClock);
 const doubted = computed(() => (clock.value?.doubted ? clock.value : undefined));
 const cause = computed(() => {

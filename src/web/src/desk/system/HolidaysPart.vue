@@ -5,12 +5,12 @@ import { computed, ref } from 'vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { tell } from '../told.ts';
 import HolidaysForm from './HolidaysForm.vue';
 
 const emit = defineEmits<{ changed: [] }>();
-const years = useQuery(() => read(api.GET('/api/v1/system/holidays')));
+const years = useQuery(() => api.GET('/api/v1/system/holidays'));
 const chosenYear = ref<number>();
 const formYear = computed(() => chosenYear.value ?? (years.value?.is_due ? years.value.missing_year : undefined));
 const entered = computed(() => years.value?.entered.find(({ year }) => year === formYear.value));

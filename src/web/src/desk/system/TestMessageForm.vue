@@ -8,11 +8,11 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 const emit = defineEmits<{ sent: [] }>();
 const phone = ref('');
-const profile = useQuery(() => read(api.GET('/api/v1/me/profile')));
+const profile = useQuery(() => api.GET('/api/v1/me/profile'));
 watch(
   () => profile.value?.phone,
   (ownPhone) => {
@@ -26,7 +26,7 @@ const submit = (): Promise<void> =>
   send(async () => {
     result.value = undefined;
     const body = { phone: phone.value.trim() };
-    result.value = await read(api.POST('/api/v1/system/test-messages', { params: { header: key(body) }, body }));
+    result.value = await api.POST('/api/v1/system/test-messages', { params: { header: key(body) }, body });
     emit('sent');
   });
 

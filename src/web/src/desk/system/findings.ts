@@ -3,13 +3,13 @@ import { ref } from 'vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 export type Finding = Schema<'SystemFinding'>;
 
 /** Unless `fresh` is set, the service may return a cached report that is a few minutes old. */
 export const loadReport = (fresh: boolean): Promise<Schema<'SystemReport'>> =>
-  read(api.GET('/api/v1/system/checks', { params: { query: { fresh } } }));
+  api.GET('/api/v1/system/checks', { params: { query: { fresh } } });
 
 export const filterByLevel = (findings: readonly Finding[], level: Finding['level']): Finding[] =>
   findings.filter((finding) => finding.level === level);

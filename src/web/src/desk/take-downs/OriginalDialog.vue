@@ -10,7 +10,7 @@ import { useQuery } from '../../base/query.ts';
 import { describeTakeDown, type TakeDownMark } from '../../base/take-down.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, download, read } from '../client.ts';
+import { api, download } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../words.ts';
@@ -19,11 +19,9 @@ import { SUBJECTS, TEXTS, type Subject } from './words.ts';
 const { community, mark } = defineProps<{ community: string; subject: Subject; mark: TakeDownMark }>();
 const emit = defineEmits<{ close: [] }>();
 const copyQuery = useQuery(() =>
-  read(
-    api.GET('/api/v1/communities/{community}/take-downs/{take_down}', {
-      params: { path: { community, take_down: mark.id } },
-    }),
-  ),
+  api.GET('/api/v1/communities/{community}/take-downs/{take_down}', {
+    params: { path: { community, take_down: mark.id } },
+  }),
 );
 const { sending, problem, send } = useForm();
 const save = ({ title, sha256 }: Annex): Promise<void> =>

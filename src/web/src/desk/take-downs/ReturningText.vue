@@ -4,17 +4,15 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import type { TakeDownMark } from '../../base/take-down.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { labelled } from '../words.ts';
 import { TEXTS } from './words.ts';
 
 const { community, mark } = defineProps<{ community: string; mark: TakeDownMark }>();
 const textQuery = useQuery(() =>
-  read(
-    api.GET('/api/v1/communities/{community}/take-downs/{take_down}/text', {
-      params: { path: { community, take_down: mark.id } },
-    }),
-  ),
+  api.GET('/api/v1/communities/{community}/take-downs/{take_down}/text', {
+    params: { path: { community, take_down: mark.id } },
+  }),
 );
 </script>
 

@@ -9,7 +9,7 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { GROUNDS, type Ground, type TakeDownMark } from '../../base/take-down.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { listed } from '../words.ts';
@@ -89,9 +89,11 @@ async function takeDown(key: Form['key']): Promise<void> {
 
   const path = { community: community.value.community };
   const body = { subject, id, number, scope, ground, reason };
-  const result = await read(
-    api.POST('/api/v1/communities/{community}/take-downs', { params: { path }, headers: key(body), body }),
-  );
+  const result = await api.POST('/api/v1/communities/{community}/take-downs', {
+    params: { path },
+    headers: key(body),
+    body,
+  });
 
   isOpen.value = false;
   fields.scope = '';

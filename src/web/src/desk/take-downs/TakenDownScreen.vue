@@ -11,7 +11,7 @@ import type { Page } from '../../base/query.ts';
 import { describeRestoration, describeTakeDown } from '../../base/take-down.ts';
 import { t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import OriginalDialog from './OriginalDialog.vue';
@@ -23,11 +23,9 @@ const { community } = defineProps<{ community: string }>();
 const context = usePlace();
 const isSupervisor = computed(() => rolesIn(context.community.value).includes('supervisor'));
 const loadPage = (cursor: string | undefined): Promise<Page<TakeDownItem>> =>
-  read(
-    api.GET('/api/v1/communities/{community}/take-downs', {
-      params: { path: { community }, query: cursor ? { cursor } : {} },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/take-downs', {
+    params: { path: { community }, query: cursor ? { cursor } : {} },
+  });
 const selected = shallowRef<TakeDownItem>();
 
 const SUBJECT_BY_TAB: Readonly<Record<string, Subject>> = { petitions: 'petition', board: 'entry', lists: 'list' };

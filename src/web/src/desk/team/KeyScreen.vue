@@ -4,7 +4,7 @@ import { remember, TRUSTEE_FROM_DESK_KEY } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { session } from '../session.ts';
 import { readTeam } from './team.ts';
 import { TEXTS } from './words.ts';
@@ -15,11 +15,9 @@ const status = useQuery(async () => {
   const members = await readTeam(community, poll);
   if (!members.some((member) => member.is_trustee && member.account === session.me?.id)) return TEXTS.noKey;
 
-  const { link } = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/team/trustee-link', {
-      params: { path: { community, poll } },
-    }),
-  );
+  const { link } = await api.POST('/api/v1/communities/{community}/polls/{poll}/team/trustee-link', {
+    params: { path: { community, poll } },
+  });
   remember(TRUSTEE_FROM_DESK_KEY, 'yes');
   location.replace(`/trustee${new URL(link).hash}`);
   return TEXTS.openingKey;

@@ -5,7 +5,7 @@ import { useForm, type Form } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { rememberTrusteeLinks } from '../opening/links.ts';
 import TrusteeFields from '../opening/TrusteeFields.vue';
 import { session } from '../session.ts';
@@ -88,12 +88,10 @@ const submit = (): Promise<void> =>
       anew: discardsKeys.value,
     };
 
-    const named = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/team', {
-        params: { path: { community, poll }, header: key(body) },
-        body,
-      }),
-    );
+    const named = await api.POST('/api/v1/communities/{community}/polls/{poll}/team', {
+      params: { path: { community, poll }, header: key(body) },
+      body,
+    });
     invitations.push(...named.invitations);
     if (keyHolders.value !== 'others') rememberTrusteeLinks(poll, []);
     await trusteeFields.value?.appoint(key);

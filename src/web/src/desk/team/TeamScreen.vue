@@ -6,7 +6,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
 import { session } from '../session.ts';
@@ -52,9 +52,7 @@ async function showInvitations(invitations: readonly Schema<'TeamInvitation'>[])
 const renewInvitation = (member: Member): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll, place: member.place } };
-    const { link } = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation', { params }),
-    );
+    const { link } = await api.POST('/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation', { params });
     links.set(member.place, link);
   });
 </script>

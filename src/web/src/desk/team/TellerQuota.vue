@@ -4,14 +4,14 @@ import { Info } from 'lucide';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { useQuery } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { findPlace, loadPlaces, type Place } from '../office/places.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 
 const required = useQuery(async () => {
   const [{ rules }, places] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }),
     loadPlaces(),
   ]);
   return findPlace(places, rules.id)?.tellers;

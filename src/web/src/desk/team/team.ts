@@ -1,6 +1,6 @@
 /** Reads a poll's team and works out what the form proposes. */
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { readPreparation, usesServiceKey, type Preparation } from '../opening/steps.ts';
 import { readStaff, type Colleague } from '../people/staff.ts';
 import { newestVersion } from '../roll/voters.ts';
@@ -21,7 +21,7 @@ export interface TeamFacts extends Preparation {
 
 export async function readTeam(community: string, poll: string): Promise<readonly Member[]> {
   const params = { path: { community, poll } };
-  const team = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/team', { params }));
+  const team = await api.GET('/api/v1/communities/{community}/polls/{poll}/team', { params });
   return team.members;
 }
 

@@ -4,7 +4,7 @@ import { reactive } from 'vue';
 import type { Form } from '../../base/form.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { session } from '../session.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import DayField from './DayField.vue';
@@ -51,9 +51,10 @@ async function submit(key: Form['key']): Promise<void> {
   const seats = members.length + (Number.parseInt(fields.vacant, 10) || 0);
   const body = { starts_on: fields.starts_on, ends_on: fields.ends_on, seats, members, alternates };
 
-  const term = await read(
-    api.POST('/api/v1/communities/{community}/terms', { params: { path: { community }, header: key(body) }, body }),
-  );
+  const term = await api.POST('/api/v1/communities/{community}/terms', {
+    params: { path: { community }, header: key(body) },
+    body,
+  });
   await linkOwnSeat(term);
 }
 

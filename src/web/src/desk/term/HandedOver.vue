@@ -6,11 +6,11 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import VerdictCard from './VerdictCard.vue';
 
 const endings = useQuery(async () => {
-  const { hand_overs: handOvers, annulments = [] } = await read(api.GET('/api/v1/me/hand-overs'));
+  const { hand_overs: handOvers, annulments = [] } = await api.GET('/api/v1/me/hand-overs');
   // After an annulment, whoever took over can no longer help.
   const isInOffice = ({ community }: Schema<'OwnHandOver'>): boolean =>
     annulments.every((annulment) => annulment.community !== community);

@@ -9,7 +9,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { invitationWords } from '../people/invitation-words.ts';
@@ -45,9 +45,7 @@ const invite = (): Promise<void> =>
   send(async () => {
     const body = member ? { member: member.id } : {};
     const params = { path: { community, term: term.id }, header: key(body) };
-    invitation.value = await read(
-      api.POST('/api/v1/communities/{community}/terms/{term}/invitations', { params, body }),
-    );
+    invitation.value = await api.POST('/api/v1/communities/{community}/terms/{term}/invitations', { params, body });
   });
 
 const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>

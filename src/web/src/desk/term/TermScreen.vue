@@ -8,7 +8,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import PrintButton from '../board/PrintButton.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { limitToReachableMethod } from '../items/place-method.ts';
 import { linkTo } from '../link.ts';
 import { session } from '../session.ts';
@@ -41,12 +41,11 @@ const isOnlyOperator = computed(
 const termsQuery = useQuery(async () =>
   isOnlyOperator.value
     ? []
-    : (await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }))).items,
+    : (await api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } })).items,
 );
 const proposalsQuery = useQuery(
   async () =>
-    (await read(api.GET('/api/v1/communities/{community}/term-proposals', { params: { path: { community } } })))
-      .proposals,
+    (await api.GET('/api/v1/communities/{community}/term-proposals', { params: { path: { community } } })).proposals,
 );
 
 const currentTerm = computed(() => termsQuery.value?.[0]);
@@ -85,7 +84,7 @@ function isAllowed(kind: Action['kind']): boolean {
 async function createPoll(request: Schema<'NewTermPoll'>, idempotencyHeader: Form['key']): Promise<void> {
   const body = { ...request, ...limitToReachableMethod() };
   const params = { path: { community, term: currentTerm.value?.id ?? '' }, header: idempotencyHeader(body) };
-  const poll = await read(api.POST('/api/v1/communities/{community}/terms/{term}/polls', { params, body }));
+  const poll = await api.POST('/api/v1/communities/{community}/terms/{term}/polls', { params, body });
   await loadWork();
   await router.push(linkTo('items', community, poll.id));
 }

@@ -4,7 +4,7 @@ import { computed, ref } from 'vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { DESK_TEXTS, STATES } from '../words.ts';
@@ -29,16 +29,12 @@ const choices = computed(() => earlier.map((value) => ({ value, name: t(STATES[v
 async function submit(): Promise<void> {
   const params = { path: { community, poll }, header: { 'If-Match': version } };
   if (isCancelling.value)
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/cancel', { params, body: { reason: reason.value } }),
-    );
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/cancel', { params, body: { reason: reason.value } });
   else if (to.value)
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/go-back', {
-        params,
-        body: { to: to.value, reason: reason.value },
-      }),
-    );
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/go-back', {
+      params,
+      body: { to: to.value, reason: reason.value },
+    });
   emit('done');
 }
 </script>

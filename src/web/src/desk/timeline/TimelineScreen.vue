@@ -11,7 +11,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import StruckNote from '../../public/parts/StruckNote.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { OFFER_TEXTS } from '../items/offer-words.ts';
 import { lacksOffers } from '../items/offers.ts';
 import { linkTo } from '../link.ts';
@@ -153,11 +153,9 @@ const router = useRouter();
 /** Creates a new poll from a cancelled one, or from the items that this poll left undecided. */
 const beginAgain = (): Promise<void> =>
   send(async () => {
-    const created = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/begin-again', {
-        params: { path: { community, poll }, header: key('') },
-      }),
-    );
+    const created = await api.POST('/api/v1/communities/{community}/polls/{poll}/begin-again', {
+      params: { path: { community, poll }, header: key('') },
+    });
 
     const message = state.value === 'cancelled' ? TEXTS.begunAgain : TEXTS.repeatBegun;
     await loadWork();

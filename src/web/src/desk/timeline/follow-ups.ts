@@ -4,7 +4,7 @@
  */
 import { Refused } from '../../base/api.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { readFromDevice, saveOnDevice } from '../device-memory.ts';
 import { listMakerWarnings, lockSetupIfReady, lockVoters, type Maker, type PollPath } from '../opening/locks.ts';
 import type { Task } from '../work.ts';
@@ -51,7 +51,7 @@ async function startReviewsIfReady(path: PollPath): Promise<boolean> {
     return false;
 
   const params = { path, header: { 'If-Match': version } };
-  await read(api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: {} }));
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: {} });
   return true;
 }
 

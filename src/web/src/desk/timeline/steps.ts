@@ -1,7 +1,7 @@
 /** API requests that advance a poll to its next stage. */
 import { Archive, BadgeCheck, Megaphone, UserRoundPlus, Users, Vote, type IconNode } from 'lucide';
 import type { Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 export const STEP_ICONS: Readonly<Record<string, IconNode>> = {
   publish_roll: Users,
@@ -57,38 +57,30 @@ export function takeStep({
 
   switch (next.action) {
     case 'publish_roll':
-      return read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/publish-roll', {
-          params,
-          body: { roll_version: next.roll_version ?? '' },
-        }),
-      );
+      return api.POST('/api/v1/communities/{community}/polls/{poll}/publish-roll', {
+        params,
+        body: { roll_version: next.roll_version ?? '' },
+      });
     case 'open_nomination':
-      return read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: overrides }),
-      );
+      return api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: overrides });
     case 'announce':
-      return read(
-        api.POST('/api/v1/communities/{community}/polls/{poll}/announce', {
-          params,
-          body: { opens, closes, ...overrides },
-        }),
-      );
+      return api.POST('/api/v1/communities/{community}/polls/{poll}/announce', {
+        params,
+        body: { opens, closes, ...overrides },
+      });
     case 'open':
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/open', { params, body: overrides }));
+      return api.POST('/api/v1/communities/{community}/polls/{poll}/open', { params, body: overrides });
     case 'publish_result':
       if (reason)
-        return read(
-          api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers', {
-            params,
-            body: { reason },
-          }),
-        );
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result', { params }));
+        return api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers', {
+          params,
+          body: { reason },
+        });
+      return api.POST('/api/v1/communities/{community}/polls/{poll}/publish-result', { params });
     case 'make_final':
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/make-final', { params, body: overrides }));
+      return api.POST('/api/v1/communities/{community}/polls/{poll}/make-final', { params, body: overrides });
     case 'file':
-      return read(api.POST('/api/v1/communities/{community}/polls/{poll}/file', { params }));
+      return api.POST('/api/v1/communities/{community}/polls/{poll}/file', { params });
     default:
       throw new Error(`no such step: ${next.action}`);
   }
@@ -119,7 +111,7 @@ export async function previewStep({
   if (!body) return undefined;
 
   const params = { path: { community, poll }, header: { 'If-Match': version } };
-  return read(api.POST('/api/v1/communities/{community}/polls/{poll}/preview', { params, body }));
+  return api.POST('/api/v1/communities/{community}/polls/{poll}/preview', { params, body });
 }
 
 /** Returns the voting dates to propose if the meeting is announced today. */
@@ -128,6 +120,6 @@ export async function proposeVotingFromToday(
   poll: string,
 ): Promise<Schema<'ProposedVoting'> | undefined> {
   const params = { path: { community, poll }, query: { announce_today: true } };
-  const timeline = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params }));
+  const timeline = await api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params });
   return timeline.proposed_voting;
 }

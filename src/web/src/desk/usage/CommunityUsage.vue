@@ -10,7 +10,7 @@ import MoreRows from '../../base/parts/MoreRows.vue';
 import { toQueryString, useQuery, type RowOf } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { formatEnglishMonth } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import FindForm from '../street/FindForm.vue';
 import { DESK_TEXTS } from '../words.ts';
@@ -39,15 +39,13 @@ const month = ref(currentMonth);
 const order = ref('oldest');
 const search = ref('');
 const filters = computed(() => ({ month: month.value, order: order.value, ...(search.value && { q: search.value }) }));
-const total = useQuery(() => read(api.GET('/api/v1/system/usage', { params: { query: { month: month.value } } })));
+const total = useQuery(() => api.GET('/api/v1/system/usage', { params: { query: { month: month.value } } }));
 watch([month, () => revision], () => total.again());
 
 const loadPage = (cursor: string | undefined) =>
-  read(
-    api.GET('/api/v1/system/usage/communities', {
-      params: { query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } },
-    }),
-  );
+  api.GET('/api/v1/system/usage/communities', {
+    params: { query: { ...filters.value, limit: 20, ...(cursor && { cursor }) } },
+  });
 
 function editLimit(row: Row, name: 'sms_per_estate' | 'estate_mib'): void {
   const amount = name === 'estate_mib' ? Math.ceil(row.quota_bytes / MIB) : row.sms_per_day;

@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../words.ts';
 import { LIMITS, TEXTS, type Limit } from './words.ts';
@@ -38,7 +38,7 @@ const save = (amount?: number): Promise<void> =>
       ...(limit.community && { community: limit.community.id }),
       ...(amount !== undefined && { amount }),
     };
-    await read(api.POST('/api/v1/system/limits', { params: { header: key(body) }, body }));
+    await api.POST('/api/v1/system/limits', { params: { header: key(body) }, body });
     emit('saved');
   });
 

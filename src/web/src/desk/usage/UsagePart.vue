@@ -5,7 +5,7 @@ import { count } from '../../base/figures.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import CommunityUsage from './CommunityUsage.vue';
 import LimitDialog from './LimitDialog.vue';
 import { describeBytes, LIMITS, MIB, SHARES, TEXTS, type Limit, type LimitName } from './words.ts';
@@ -17,7 +17,7 @@ const { revision } = defineProps<{
   revision: number;
 }>();
 const emit = defineEmits<{ changed: [] }>();
-const usage = useQuery(() => read(api.GET('/api/v1/system/usage')));
+const usage = useQuery(() => api.GET('/api/v1/system/usage'));
 const limits = computed((): Limit[] => {
   const { value } = usage;
   return value ? NAMES.map((name) => ({ name, amount: value[name], isOwn: value.own_limits.includes(name) })) : [];

@@ -5,7 +5,7 @@ import { computed, ref } from 'vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { deadline } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import TimeField from '../parts/TimeField.vue';
 import { closeOf } from '../timeline/dates.ts';
@@ -31,7 +31,7 @@ async function extend(): Promise<void> {
     path: { community: progress.poll.community, poll: progress.poll.id },
     header: { 'If-Match': progress.version },
   };
-  await read(api.POST('/api/v1/communities/{community}/polls/{poll}/extend', { params, body: { until: until.value } }));
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/extend', { params, body: { until: until.value } });
   tell(TEXTS.extended);
   emit('done');
 }

@@ -14,7 +14,7 @@ import { hasSms, serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import ShareBars from '../../public/parts/ShareBars.vue';
 import { deadline, moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
@@ -45,8 +45,8 @@ const turnoutQuery = useQuery(async () => {
   if (stairs.length === 0) return null;
 
   const [reminders, byDay] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/reminders', { params })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/turnout/days', { params })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/reminders', { params }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/turnout/days', { params }),
   ]);
 
   const { voting } = progress.timeline;

@@ -8,7 +8,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import OwnerScanner from '../checks/OwnerScanner.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { quiet, tell } from '../told.ts';
 import { labelled } from '../words.ts';
@@ -32,9 +32,7 @@ const lookUp = (): Promise<void> =>
     quiet();
     const body = entered.value;
     const params = { path: { community, poll } };
-    const voter = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/attestations/look', { params, body }),
-    );
+    const voter = await api.POST('/api/v1/communities/{community}/polls/{poll}/attestations/look', { params, body });
     found.value = { voter, body };
 
     // Focus the heading instead of the button, so that pressing Enter twice cannot confirm a voter unchecked.
@@ -52,7 +50,7 @@ function startOver(): void {
 const confirm = (body: Schema<'Attestation'>): Promise<void> =>
   send(async () => {
     const params = { path: { community, poll }, header: key(body) };
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/attestations', { params, body }));
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/attestations', { params, body });
     startOver();
     tell(TEXTS.confirmed);
   });

@@ -1,13 +1,13 @@
 /** Loads turnout by stairwell. */
 import { asRefused, type Schema } from '../../base/query.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 
 /** Loads turnout sorted by building and stairwell. There are no stairwells before voting opens. */
 export async function readTurnout(community: string, poll: string): Promise<Schema<'Stairs'>> {
   try {
-    const turnout = await read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/turnout', { params: { path: { community, poll } } }),
-    );
+    const turnout = await api.GET('/api/v1/communities/{community}/polls/{poll}/turnout', {
+      params: { path: { community, poll } },
+    });
     turnout.stairs.sort((one, other) =>
       `${one.building} ${one.stair}`.localeCompare(`${other.building} ${other.stair}`, 'zh', { numeric: true }),
     );

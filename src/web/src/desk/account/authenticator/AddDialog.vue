@@ -6,7 +6,7 @@ import { useForm } from '../../../base/form.ts';
 import QrCode from '../../../base/QrCode.vue';
 import { useQuery } from '../../../base/query.ts';
 import { t } from '../../../i18n/index.ts';
-import { api, read } from '../../client.ts';
+import { api } from '../../client.ts';
 import CopyButton from '../../parts/CopyButton.vue';
 import DialogFrame from '../../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../../words.ts';
@@ -19,7 +19,7 @@ import { TEXTS } from './words.ts';
 const { factor } = defineProps<{ factor: SecondFactor }>();
 defineEmits<{ close: [] }>();
 
-const account = useQuery(() => read(api.GET('/api/v1/me')));
+const account = useQuery(() => api.GET('/api/v1/me'));
 const appKey = generateKey();
 const groupedKey = appKey.replace(/.{4}(?=.)/g, '$& ');
 const appCode = ref('');
@@ -36,7 +36,7 @@ const add = (): Promise<void> =>
       password: password.value,
       ...(factor === 'sms' && { code: code.value }),
     };
-    const added = await read(api.POST('/api/v1/me/authenticator', { params: { header: key(appKey) }, body }));
+    const added = await api.POST('/api/v1/me/authenticator', { params: { header: key(appKey) }, body });
     recoveryCodes.value = added.recovery_codes.join('\n');
   });
 </script>

@@ -3,7 +3,7 @@
 import { ref } from 'vue';
 import { useForm } from '../../../base/form.ts';
 import { t } from '../../../i18n/index.ts';
-import { api, read } from '../../client.ts';
+import { api } from '../../client.ts';
 import DialogFrame from '../../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../../words.ts';
 import CredentialFields from '../CredentialFields.vue';
@@ -18,7 +18,7 @@ const { sending, problem, wrong, key, send } = useForm();
 const remove = (): Promise<void> =>
   send(async () => {
     const body = { password: password.value, code: code.value };
-    await read(api.POST('/api/v1/me/authenticator/remove', { params: { header: key(body.code) }, body }));
+    await api.POST('/api/v1/me/authenticator/remove', { params: { header: key(body.code) }, body });
     emit('close');
   });
 </script>

@@ -7,7 +7,7 @@ import FormProblem from '../../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../../base/query.ts';
 import { service } from '../../../base/service.ts';
 import { t } from '../../../i18n/index.ts';
-import { api, read } from '../../client.ts';
+import { api } from '../../client.ts';
 import { NEXT } from '../../timeline/words.ts';
 import { session, signOut } from '../../session.ts';
 import { ALOUD, ELSEWHERE } from './aloud-words.ts';
@@ -36,9 +36,9 @@ let own: { key: string; draft: CountDraft; earlier: ReturnType<typeof importEarl
 
 const opened = useQuery(async () => {
   const [{ areas }, { pages }, { key, method, address, typist }] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/areas', { params })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/layout', { params })),
-    read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/draft-key', { params })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/papers/areas', { params }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/papers/layout', { params }),
+    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/draft-key', { params }),
   ]);
 
   if (own?.key !== key) {

@@ -1,6 +1,6 @@
 /** Questions about owners with the same name, and the answers that have not been saved yet. */
 import type { Schema } from '../../../base/query.ts';
-import { api, read } from '../../client.ts';
+import { api } from '../../client.ts';
 
 export type Question = Schema<'NamesakeQuestion'>;
 export type Answer = Schema<'NamesakeAnswer'>;
@@ -14,7 +14,7 @@ export interface Choice {
 const ANSWERS_PER_REQUEST = 200;
 
 export const loadQuestions = (community: string): Promise<Schema<'NamesakeQuestions'>> =>
-  read(api.POST('/api/v1/communities/{community}/roll/namesakes/look', { params: { path: { community } } }));
+  api.POST('/api/v1/communities/{community}/roll/namesakes/look', { params: { path: { community } } });
 
 export const sharesPhone = ({ owners }: Question): boolean => owners.some((owner) => owner.phone_group !== undefined);
 
@@ -43,11 +43,9 @@ export const toAnswer = (question: string, choice: Choice): Answer => ({
 export async function saveAnswers(community: string, version: string, answers: readonly Answer[]): Promise<void> {
   let base = version;
   for (let start = 0; start < answers.length; start += ANSWERS_PER_REQUEST) {
-    const saved: Schema<'SavedNamesakeAnswers'> = await read(
-      api.POST('/api/v1/communities/{community}/roll/namesakes/answers', {
-        params: { path: { community } },
-        body: { base, answers: answers.slice(start, start + ANSWERS_PER_REQUEST) },
-      }),
+    const saved: Schema<'SavedNamesakeAnswers'> = await api.POST(
+      '/api/v1/communities/{community}/roll/namesakes/answers',
+      { params: { path: { community } }, body: { base, answers: answers.slice(start, start + ANSWERS_PER_REQUEST) } },
     );
     base = saved.version;
   }

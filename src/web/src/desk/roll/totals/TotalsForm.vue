@@ -7,7 +7,7 @@ import TextField from '../../../base/parts/TextField.vue';
 import type { Schema } from '../../../base/query.ts';
 import { parseArea, parseCount } from '../../../community/petitions/parse-numbers.ts';
 import { t } from '../../../i18n/index.ts';
-import { api, read } from '../../client.ts';
+import { api } from '../../client.ts';
 import { tell } from '../../told.ts';
 import { loadWork } from '../../work.ts';
 import { TEXTS } from './words.ts';
@@ -34,9 +34,7 @@ const save = (): Promise<void> =>
       area_centi_m2: parseArea(fields.area) ?? 0,
       source: fields.source,
     };
-    await read(
-      api.PUT('/api/v1/communities/{community}/roll/official-totals', { params: { path: { community } }, body }),
-    );
+    await api.PUT('/api/v1/communities/{community}/roll/official-totals', { params: { path: { community } }, body });
 
     tell(TEXTS.saved);
     emit('saved');

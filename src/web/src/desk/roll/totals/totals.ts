@@ -1,4 +1,4 @@
-import { api, read } from '../../client.ts';
+import { api } from '../../client.ts';
 
 export const loadCompleteness = (community: string) =>
-  read(api.GET('/api/v1/communities/{community}/roll/official-totals', { params: { path: { community } } }));
+  api.GET('/api/v1/communities/{community}/roll/official-totals', { params: { path: { community } } });
