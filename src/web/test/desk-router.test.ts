@@ -1,4 +1,4 @@
-/** Checks that lazily registered screens can be opened by URL. */
+/** Checks that screens can be opened by URL. */
 import { expect, it, vi } from 'vitest';
 
 vi.stubGlobal('window', {});
@@ -8,10 +8,7 @@ vi.mock('vue-router', async (original) => {
   return { ...library, createWebHashHistory: library.createMemoryHistory };
 });
 vi.mock('../src/desk/today/TodayScreen.vue', () => ({ default: {} }));
-vi.mock('../src/desk/screens.ts', () => {
-  const screen = (path: string) => ({ path, of: 'community', load: () => Promise.resolve({ default: {} }) });
-  return { SCREENS: [{ ...screen('lists'), more: () => Promise.resolve({ SCREENS: [screen('lists/:list')] }) }] };
-});
+vi.mock('../src/desk/lists/ListScreen.vue', () => ({ default: {} }));
 
 it('opens a nested screen with its parameters and filter, and redirects unknown routes to the home screen', async () => {
   const { router } = await import('../src/desk/router.ts');

@@ -3,7 +3,7 @@
  * photo. A draft lasts until the tab is closed or the form is submitted, and at most one day.
  */
 import { watch } from 'vue';
-import { forget, remember, remembered } from './memory.ts';
+import { forget, parseStored, remember, remembered } from './memory.ts';
 
 export const DRAFT_LIFE_MS = 24 * 3_600_000;
 
@@ -30,13 +30,9 @@ const toKey = (name: string, page = location.pathname): string => `yepiao.draft.
 
 /** Returns a draft unless it is malformed or has expired. */
 function readDraft(key: string): Draft | undefined {
-  try {
-    const draft = JSON.parse(remembered(key) ?? '{}') as Draft;
-    const age = Date.now() - draft.at;
-    return age >= 0 && age < DRAFT_LIFE_MS && isObject(draft.fields) ? draft : undefined;
-  } catch {
-    return undefined;
-  }
+  const draft = parseStored<Draft>(remembered(key));
+  const age = Date.now() - (draft?.at ?? NaN);
+  return age >= 0 && age < DRAFT_LIFE_MS && isObject(draft?.fields) ? draft : undefined;
 }
 
 /** Whether the user has changed a form on another page. */

@@ -24,6 +24,15 @@ export function forget(key: string): void {
   }
 }
 
+/** Parses stored JSON. Returns `undefined` if it is missing or damaged. */
+export function parseStored<T = unknown>(text: string | undefined): T | undefined {
+  try {
+    return (JSON.parse(text ?? 'null') as T | null) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 /** Under this key an owner's page hands his hashed line to `/verify`. An address must not carry it. */
 export const OWN_LINE_KEY = 'yepiao.line';
 

@@ -10,14 +10,6 @@ interface FolderPath {
   readonly folder: string;
 }
 
-/** Returns the files of an input and empties it, so that the same files can be chosen again. */
-export function takeFiles({ target }: Event): File[] {
-  const input = target as HTMLInputElement;
-  const files = [...(input.files ?? [])];
-  input.value = '';
-  return files;
-}
-
 /** Uploads the files one at a time to preserve page order. The server ignores duplicates, so it is safe to retry. */
 export async function uploadDocuments(
   path: FolderPath,

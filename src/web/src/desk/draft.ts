@@ -1,6 +1,6 @@
 /** Stores unsubmitted form input. A draft survives a reload, but is lost on sign-out or when the tab is closed. */
 import { nextTick, reactive, watch } from 'vue';
-import { forget, remember, remembered } from '../base/memory.ts';
+import { forget, parseStored, remember, remembered } from '../base/memory.ts';
 
 const PREFIX = 'yepiao.desk.draft.';
 
@@ -16,13 +16,13 @@ export function useDraft<T extends object>(name: string, initial: T): Draft<T> {
   const key = PREFIX + name;
   // Take a deep copy, so that `clear` also resets nested arrays.
   const text = JSON.stringify(initial);
-  const fields = reactive({ ...initial, ...parseFields(text), ...parseFields(remembered(key)) }) as T;
+  const fields = reactive({ ...initial, ...parseStored<object>(text), ...parseStored<object>(remembered(key)) }) as T;
   watch(fields, (current) => remember(key, JSON.stringify(current)), { deep: true });
 
   return {
     fields,
     clear() {
-      Object.assign(fields, initial, parseFields(text));
+      Object.assign(fields, initial, parseStored<object>(text));
       // Wait for the watcher, which would otherwise store the empty fields again.
       void nextTick(() => forget(key));
     },
@@ -35,18 +35,9 @@ export function saveDraft(name: string, fields: object): void {
 }
 
 /** Returns the fields stored by `saveDraft`, or an empty object. */
-export const readDraft = (name: string): object => parseFields(remembered(PREFIX + name));
+export const readDraft = (name: string): object => parseStored<object>(remembered(PREFIX + name)) ?? {};
 
 export const forgetDraft = (name: string): void => forget(PREFIX + name);
-
-function parseFields(text: string | undefined): object {
-  if (text === undefined) return {};
-  try {
-    return JSON.parse(text) as object;
-  } catch {
-    return {};
-  }
-}
 
 /** Deletes all drafts in this tab. */
 export function forgetDrafts(): void {

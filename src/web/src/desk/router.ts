@@ -2,7 +2,7 @@
  * Routes look like `/desk#/c/COMMUNITY/roll/import`. The screen, filter and row are in the URL fragment, so the Back
  * button works, links can be shared, and proxy logs do not reveal which owner was viewed.
  */
-import { createRouter, createWebHashHistory, type Router, type RouteRecordRaw } from 'vue-router';
+import { createRouter, createWebHashHistory, type Router } from 'vue-router';
 import { trimStaffRoute } from '../base/link.ts';
 import { linkTo } from './link.ts';
 import type { Screen } from './screen.ts';
@@ -13,25 +13,6 @@ import { quiet } from './told.ts';
 const pattern = ({ of, path }: Screen): string =>
   linkTo(path, of === 'service' ? '' : ':community', of === 'poll' ? ':poll' : '');
 
-function routesOf(screen: Screen): RouteRecordRaw[] {
-  const route = { path: pattern(screen), component: screen.load, props: true, meta: { screen } };
-  const { more } = screen;
-  if (!more) return [route];
-
-  // This route loads the child screens on first use, registers them, and then repeats the navigation.
-  const placeholder: RouteRecordRaw = {
-    name: route.path,
-    path: `${route.path}/:rest+`,
-    component: screen.load,
-    async beforeEnter(to) {
-      for (const child of (await more()).SCREENS.flatMap(routesOf)) router.addRoute(child);
-      if (router.hasRoute(route.path)) router.removeRoute(route.path);
-      return to.fullPath;
-    },
-  };
-  return [route, placeholder];
-}
-
 // Clean up the URL first, because the router reads it on creation.
 const openedRoute = trimStaffRoute(location.hash);
 if (openedRoute !== location.hash) history.replaceState(null, '', openedRoute);
@@ -40,7 +21,7 @@ export const router: Router = createRouter({
   history: createWebHashHistory('/desk'),
   routes: [
     { path: '/', component: () => import('./today/TodayScreen.vue') },
-    ...SCREENS.flatMap(routesOf),
+    ...SCREENS.map((screen) => ({ path: pattern(screen), component: screen.load, props: true, meta: { screen } })),
     // An old link may point to a screen that no longer exists.
     { path: '/:rest(.*)*', redirect: '/' },
   ],

@@ -1,7 +1,4 @@
-/**
- * Screen definitions. Each folder lists its screens in `screens.ts`. The router is built from those lists, and
- * `frame/menu.ts` chooses which screens appear as tabs.
- */
+/** The types of the screens in `screens.ts`. */
 import type { Component } from 'vue';
 import type { Bilingual } from '../i18n/text.ts';
 
@@ -27,6 +24,4 @@ export interface Screen {
   readonly partOf?: string;
   /** Loads the component, which receives the `community` and `poll` ids from the URL as props. */
   readonly load: () => Promise<{ default: Component }>;
-  /** Loads the definitions of the child screens on first use, which keeps them out of the initial bundle. */
-  readonly more?: () => Promise<{ SCREENS: readonly Screen[] }>;
 }

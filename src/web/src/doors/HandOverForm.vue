@@ -4,6 +4,7 @@ import { Camera } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import AppIcon from '../base/parts/AppIcon.vue';
 import ChoiceField from '../base/parts/ChoiceField.vue';
+import { toChoices } from '../base/parts/choices.ts';
 import TextField from '../base/parts/TextField.vue';
 import type { Schema } from '../base/query.ts';
 import { t, type Bilingual } from '../i18n/index.ts';
@@ -80,11 +81,7 @@ function submit(): void {
       <TextField v-model="name" :label="t(TEXTS.name)" :most="40" optional />
     </template>
     <template v-if="hasRecipient">
-      <ChoiceField
-        v-model="signed"
-        :label="t(TEXTS.signed)"
-        :choices="Object.entries(SIGNATURES).map(([value, own]) => ({ value, name: t(own) }))"
-      />
+      <ChoiceField v-model="signed" :label="t(TEXTS.signed)" :choices="toChoices(SIGNATURES)" />
       <SignaturePad v-if="signed === 'glass'" v-model="signature" />
     </template>
     <template v-if="needsPhoto || photo || !hasRecipient">

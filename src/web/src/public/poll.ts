@@ -10,7 +10,6 @@ export type Poll = Schema<'PublicPoll'> & {
   readonly opened?: boolean;
 };
 export type Item = Poll['items'][number];
-export type Committee = Extract<Item, { type: 'committee' }>;
 
 export const poll = shallowRef<Poll>();
 export const problem = shallowRef<Refused>();

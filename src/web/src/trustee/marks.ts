@@ -2,6 +2,8 @@
  * Stores digests of what a key has replied to and signed in localStorage, without any secrets. A page cannot update the
  * key file that it opened, so these digests stop an older copy from signing something different.
  */
+import { readFromDevice, saveOnDevice } from '../base/device-memory.ts';
+import { parseStored } from '../base/memory.ts';
 import type { Lock } from '../participants/custody.ts';
 
 interface Marks {
@@ -12,21 +14,8 @@ interface Marks {
 
 const storageKey = (identity: string): string => `yepiao.lock/${identity}`;
 
-export function readMarks(identity: string): Marks {
-  try {
-    return JSON.parse(localStorage.getItem(storageKey(identity)) ?? '{}') as Marks;
-  } catch {
-    // Storage is blocked, so nothing can have been saved.
-    return {};
-  }
-}
+export const readMarks = (identity: string): Marks => parseStored<Marks>(readFromDevice(storageKey(identity))) ?? {};
 
 /** Saves the marks, and returns whether that succeeded. */
-export function saveMarks(identity: string, marks: Marks): boolean {
-  try {
-    localStorage.setItem(storageKey(identity), JSON.stringify({ ...readMarks(identity), ...marks }));
-    return true;
-  } catch {
-    return false;
-  }
-}
+export const saveMarks = (identity: string, marks: Marks): boolean =>
+  saveOnDevice(storageKey(identity), JSON.stringify({ ...readMarks(identity), ...marks }));

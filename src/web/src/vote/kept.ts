@@ -4,7 +4,7 @@
  * is signed its choices are dropped; once it counts only the receipt stays, which is no secret.
  */
 import type { Cast } from '../crypto/ballot/seal.ts';
-import { forget, remember, remembered } from '../base/memory.ts';
+import { forget, parseStored, remember, remembered } from '../base/memory.ts';
 import type { Choice } from './asks.ts';
 import type { Approval } from './owners.ts';
 import type { Slip } from './slip.ts';
@@ -102,10 +102,4 @@ export function keptReceipt(poll: string): Counted | undefined {
 
 export const forgetReceipt = (): void => forget(RECEIPT);
 
-function read(key: string): unknown {
-  try {
-    return JSON.parse(remembered(key) ?? 'null') ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
+const read = (key: string): unknown => parseStored(remembered(key));

@@ -118,25 +118,13 @@ test.beforeAll(async () => {
 
 test.afterAll(() => program?.stop());
 
-/** Asks the running console's router for its routes, including those that it registers on first use. */
+/** Asks the running console's router for its routes. */
 const listRoutes = (page: Page): Promise<string[]> =>
-  page.locator('#app').evaluate(async (root: HTMLElement & { __vue_app__: App }) => {
+  page.locator('#app').evaluate((root: HTMLElement & { __vue_app__: App }) => {
     const router: Router = root.__vue_app__.config.globalProperties.$router;
-    const paths = new Set<string>();
 
-    async function add(path: string, screen?: Screen): Promise<void> {
-      paths.add(path);
-      if (!screen?.more) return;
-
-      const prefix = path.slice(0, -screen.path.length);
-      for (const child of (await screen.more()).SCREENS) await add(prefix + child.path, child);
-    }
-
-    for (const { path, meta, redirect } of router.getRoutes()) {
-      // Catch-all routes and redirects have no screen of their own.
-      if (!path.includes(':rest') && !redirect) await add(path, meta['screen'] as Screen | undefined);
-    }
-    return [...paths].sort();
+    // Redirects have no screen of their own.
+    return router.getRoutes().filter(({ redirect }) => !redirect).map(({ path }) => path).sort();
   });
 
 const toAddress = (route: string): string =>

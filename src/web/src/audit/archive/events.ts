@@ -4,7 +4,7 @@ import { Reader, type Json } from '../../crypto/json.ts';
 import { readCount, writeCount } from '../count.ts';
 import { saidOf } from '../faults.ts';
 import { digestText, fieldsOf, oneOf, readInOrder, U32, wholeNumber, type DigestText } from '../json.ts';
-import { said, type Said } from '../said.ts';
+import type { Said } from '../said.ts';
 
 /** What happened, in the order of an election. */
 export const EVENT_KINDS = ['Setup', 'Ballot', 'EndBallots', 'EncryptedTally', 'PartialDecryption', 'Result'] as const;
@@ -189,4 +189,3 @@ export const ROLE_NAMES = {
 } as const;
 export type Role = keyof typeof ROLE_NAMES;
 
-export const kindSaid = (type: EventKind): Said => said(KIND_NAMES[type], type);

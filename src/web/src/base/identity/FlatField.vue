@@ -12,12 +12,10 @@ import './flat.css';
 import { findLoneFlat, matchBuildings, matchFlats, readAddress } from './flats.ts';
 import { toAddress, type Address } from './identity.ts';
 
-const { community, label, wrong, optional } = defineProps<{
+const { community, wrong } = defineProps<{
   community: string;
-  label?: string;
   /** The server's validation error (see `findFlatError`). */
   wrong?: string | undefined;
-  optional?: boolean;
 }>();
 const address = defineModel<Address>({ required: true });
 
@@ -139,7 +137,7 @@ async function toggleChoice(): Promise<void> {
 
 <template>
   <div class="field flat-field" :class="{ wrong }">
-    <label :for="id">{{ label ?? t(TEXTS.flat) }}</label>
+    <label :for="id">{{ t(TEXTS.flat) }}</label>
     <div class="flat-input" :class="{ long: text.length > MAX_SHORT_LENGTH }">
       <input
         :id="id"
@@ -151,7 +149,7 @@ async function toggleChoice(): Promise<void> {
         maxlength="40"
         aria-autocomplete="list"
         :placeholder="t(TEXTS.example)"
-        :required="!optional"
+        required
         :aria-expanded="suggestions.length > 0"
         :aria-controls="`${id}-list`"
         :aria-activedescendant="suggestions[activeIndex] && `${id}-${activeIndex}`"

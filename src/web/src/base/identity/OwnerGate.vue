@@ -18,22 +18,16 @@ import { useSession, type Session, type SignedInOwner } from './session.ts';
 /** `expired` means that the server rejected the owner token, and `other_owner` that someone else wants to sign in. */
 type Reason = 'expired' | 'other_owner';
 
-const { community, needs, label, ways, advice } = defineProps<{
+const { community, needs, ways, advice } = defineProps<{
   community: string;
   /** The required level of sign-in. `fresh` requires a code or a check from the past hour, even on a remembered phone. */
   needs: 'remembered' | 'code_or_check' | 'fresh' | 'fresh_check' | 'code';
-  /** Overrides the label of the button below the code. */
-  label?: string | undefined;
   /** Overrides the fallback options offered when no code arrives. */
   ways?: readonly FallbackOption[] | undefined;
   /** Advice shown above the fallback options. */
   advice?: Bilingual | undefined;
 }>();
-const emit = defineEmits<{
-  otherOwner: [];
-  /** The owner has just entered a valid code. */
-  signedIn: [];
-}>();
+const emit = defineEmits<{ otherOwner: [] }>();
 defineSlots<{
   default(props: {
     pass: string;
@@ -151,7 +145,6 @@ async function signIn(proof: IdentityProof, key: Form['key']): Promise<void> {
   Object.assign(options, { shouldRemember: false, isAdding: false });
   hasExpired.value = false;
   if (previous && previous !== session.owner?.id) emit('otherOwner');
-  emit('signedIn');
 }
 
 function leave(reason: Reason): void {
@@ -212,7 +205,6 @@ watch(
     draft="owner"
     :community="community"
     :heading="session.owner && TEXTS.needsCode"
-    :label="label"
     :ways="ways"
     :send-code="sendCode"
     :resend-code="resendCode"

@@ -1,5 +1,5 @@
 /** An owner's claimed identity, and the SMS code that proves it. */
-import { forget, remember, remembered } from '../memory.ts';
+import { forget, parseStored, remember, remembered } from '../memory.ts';
 
 export interface Address {
   readonly building: string;
@@ -46,12 +46,8 @@ const toKey = (community: string): string => `yepiao.identity.${community}`;
  * empty.
  */
 export function loadIdentity(community: string): ClaimedIdentity {
-  try {
-    const { unit, name = '' } = JSON.parse(remembered(toKey(community)) ?? '{}') as Partial<ClaimedIdentity>;
-    return { unit: toAddress(unit), name };
-  } catch {
-    return { unit: toAddress(), name: '' };
-  }
+  const { unit, name = '' } = parseStored<Partial<ClaimedIdentity>>(remembered(toKey(community))) ?? {};
+  return { unit: toAddress(unit), name };
 }
 
 export const saveIdentity = (community: string, { unit, name }: ClaimedIdentity): void =>

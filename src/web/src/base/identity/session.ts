@@ -5,7 +5,7 @@
 import { computed, reactive, ref, shallowRef } from 'vue';
 import { fetchJson, Refused } from '../api.ts';
 import type { Form } from '../form.ts';
-import { forget, remember, remembered } from '../memory.ts';
+import { forget, parseStored, remember, remembered } from '../memory.ts';
 import type { Schema } from '../query.ts';
 import { clearIdentity, saveIdentity, toAddress, type ClaimedIdentity, type IdentityProof } from './identity.ts';
 
@@ -61,12 +61,8 @@ function toOwner({ id, name, unit, secret, check }: Schema<'OwnerPass'>, hasCode
 }
 
 function loadFreshOwner(key: string): SignedInOwner | undefined {
-  try {
-    const { owner, until = 0 } = JSON.parse(remembered(key) ?? '{}') as { owner?: SignedInOwner; until?: number };
-    return Date.now() < until ? owner : undefined;
-  } catch {
-    return undefined;
-  }
+  const { owner, until = 0 } = parseStored<{ owner?: SignedInOwner; until?: number }>(remembered(key)) ?? {};
+  return Date.now() < until ? owner : undefined;
 }
 
 function createSession(community: string): Session {

@@ -11,8 +11,8 @@ const {
   wrong = '',
   lines = 1,
   type = 'text',
-  most = 200,
-  autocomplete = 'off',
+  most,
+  autocomplete,
   inputmode = 'text',
   optional = false,
 } = defineProps<{
@@ -23,18 +23,20 @@ const {
   /** What is wrong, said by the service. */
   wrong?: string | undefined;
   lines?: number;
+  /** `tel` also brings up the phone keypad, offers the user's own number and allows 20 characters. */
   type?: 'text' | 'tel' | 'date';
   /** Characters at most. A longer text stays whole, and the field says by how much it is too long. */
   most?: number;
   autocomplete?: string;
-  inputmode?: 'text' | 'numeric' | 'tel';
+  inputmode?: 'text' | 'numeric';
   optional?: boolean;
 }>();
 const text = defineModel<string>({ required: true });
 const id = useId();
+const limit = computed(() => most ?? (type === 'tel' ? 20 : 200));
 const tooLong = computed(() => {
-  const over = [...text.value.trim()].length - most;
-  return over > 0 ? say(said(`太长了：最多 ${most} 个字，请删去 ${over} 个字`, `Too long: ${most} characters at most; remove ${over}`)) : '';
+  const over = [...text.value.trim()].length - limit.value;
+  return over > 0 ? say(said(`太长了：最多 ${limit.value} 个字，请删去 ${over} 个字`, `Too long: ${limit.value} characters at most; remove ${over}`)) : '';
 });
 const complaint = computed(() => tooLong.value || wrong);
 const field = useTemplateRef<HTMLInputElement | HTMLTextAreaElement>('field');
@@ -53,9 +55,9 @@ const described = computed(() => [hint && `${id}-hint`, complaint.value && `${id
       ref="field"
       v-model="text"
       :type="type"
-      :maxlength="inputmode === 'numeric' ? most : undefined"
-      :autocomplete="autocomplete"
-      :inputmode="inputmode"
+      :maxlength="inputmode === 'numeric' ? limit : undefined"
+      :autocomplete="autocomplete ?? (type === 'tel' ? 'tel' : 'off')"
+      :inputmode="type === 'tel' ? 'tel' : inputmode"
       :required="!optional"
       :aria-invalid="complaint ? true : undefined"
       :aria-describedby="described"

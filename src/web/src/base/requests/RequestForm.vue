@@ -167,8 +167,6 @@ async function askAgain(): Promise<void> {
         :label="t(REQUEST_TEXTS.phone)"
         :hint="t(REQUEST_TEXTS.phoneHint)"
         type="tel"
-        inputmode="tel"
-        autocomplete="tel"
         :most="24"
         :wrong="wrong['phone']"
       />

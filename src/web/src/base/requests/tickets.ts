@@ -3,6 +3,7 @@
  * request for the same flat issues a new ticket.
  */
 import { fetchJson } from '../api.ts';
+import { readListFromDevice, saveOnDevice } from '../device-memory.ts';
 import { orNone } from '../query.ts';
 import type { OwnRequest, Way } from './request.ts';
 
@@ -22,21 +23,12 @@ const MAX_TICKETS = 4;
 const toKey = (poll: string): string => `yepiao.requests.${poll}`;
 
 /** Newest first. */
-function listTickets(poll: string): Ticket[] {
-  try {
-    return [...(JSON.parse(localStorage.getItem(toKey(poll)) ?? '[]') as Ticket[])];
-  } catch {
-    return [];
-  }
-}
+const listTickets = (poll: string): Ticket[] => readListFromDevice(toKey(poll));
 
 export function saveTicket(poll: string, ticket: Ticket): void {
   const others = listTickets(poll).filter(({ way, flat }) => way !== ticket.way || flat !== ticket.flat);
-  try {
-    localStorage.setItem(toKey(poll), JSON.stringify([ticket, ...others].slice(0, MAX_TICKETS)));
-  } catch {
-    // Storage is blocked, but the owner can still find the request in My Home.
-  }
+  // If storage is blocked, the owner can still find the request in My Home.
+  saveOnDevice(toKey(poll), JSON.stringify([ticket, ...others].slice(0, MAX_TICKETS)));
 }
 
 export async function loadSavedRequests(poll: string, ways?: readonly Way[]): Promise<SavedRequest[]> {

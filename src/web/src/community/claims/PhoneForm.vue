@@ -151,15 +151,7 @@ const fileWithoutCode = (): Promise<void> => send(() => submitRequest(key));
         <b class="grow">{{ t(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ name }}</span></b>
         <button type="button" class="quiet" @click="isEditing = true">{{ t(TEXTS.change) }}</button>
       </p>
-      <TextField
-        v-model="fields.phone"
-        :label="t(TEXTS.phone)"
-        :most="20"
-        type="tel"
-        inputmode="tel"
-        autocomplete="tel"
-        :wrong="wrong['phone']"
-      />
+      <TextField v-model="fields.phone" :label="t(TEXTS.phone)" type="tel" :wrong="wrong['phone']" />
       <fieldset class="photo-slots">
         <legend>{{ t(TEXTS.photos) }}</legend>
         <div class="pair">

@@ -10,6 +10,7 @@ import { useForm } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
 import { findFlatError, toAddress } from '../../base/identity/identity.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import TextField from '../../base/parts/TextField.vue';
@@ -103,10 +104,7 @@ function confirmLeaving(event: Event): void {
     <ChoiceField
       v-model="channel"
       :label="t(TEXTS.signingMethod)"
-      :choices="[
-        { value: 'paper', name: t(TEXTS.onPaper) },
-        { value: 'door', name: t(TEXTS.onScreen) },
-      ]"
+      :choices="toChoices({ paper: TEXTS.onPaper, door: TEXTS.onScreen })"
     />
     <FlatField v-model="fields.unit" :community="communityId" :wrong="findFlatError(wrong)" />
     <TextField v-model="fields.name" :label="t(TEXTS.name)" :most="60" :wrong="wrong['name']" />

@@ -95,11 +95,8 @@ async function signOut(): Promise<void> {
         <TextField
           v-model="fields.phone"
           type="tel"
-          inputmode="tel"
-          autocomplete="tel"
           :label="t(TEXTS.phone)"
           :hint="t(TEXTS.phoneHint)"
-          :most="20"
           :wrong="wrong['phone']"
         />
         <label class="choice">

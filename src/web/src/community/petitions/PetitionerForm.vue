@@ -71,15 +71,7 @@ async function submitCode(proof: IdentityProof, key: Form['key']): Promise<void>
     <template #default="{ wrong }">
       <slot />
       <template v-if="!hasRoll">
-        <TextField
-          v-model="fields.phone"
-          type="tel"
-          inputmode="tel"
-          autocomplete="tel"
-          :label="t(TEXTS.phone)"
-          :most="20"
-          :wrong="wrong['phone']"
-        />
+        <TextField v-model="fields.phone" type="tel" :label="t(TEXTS.phone)" :wrong="wrong['phone']" />
         <TextField
           v-model="fields.area"
           :label="t(TEXTS.area)"

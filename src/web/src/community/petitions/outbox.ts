@@ -4,6 +4,7 @@
  */
 import { shallowRef } from 'vue';
 import { fetchJson, Refused } from '../../base/api.ts';
+import { readListFromDevice, saveOnDevice } from '../../base/device-memory.ts';
 import { randomKey } from '../../base/form.ts';
 import { asRefused, type Schema } from '../../base/query.ts';
 import { communityId, path } from '../community.ts';
@@ -28,13 +29,7 @@ const STORAGE_KEY = `yepiao.signatures.${communityId}`;
 /** The timeout is short, because a neighbour is waiting at the door. */
 const FIRST_ATTEMPT_TIMEOUT_MS = 10_000;
 
-function readQueue(): readonly QueuedSignature[] {
-  try {
-    return JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as QueuedSignature[];
-  } catch {
-    return [];
-  }
-}
+const readQueue = (): readonly QueuedSignature[] => readListFromDevice(STORAGE_KEY);
 
 const queue = shallowRef(readQueue());
 addEventListener('storage', () => (queue.value = readQueue()));
@@ -45,12 +40,7 @@ addEventListener('storage', () => (queue.value = readQueue()));
  */
 function updateQueue(change: (entries: readonly QueuedSignature[]) => readonly QueuedSignature[]): boolean {
   const entries = change(readQueue());
-  try {
-    if (entries.length > 0) localStorage.setItem(STORAGE_KEY, JSON.stringify(entries));
-    else localStorage.removeItem(STORAGE_KEY);
-  } catch {
-    return false;
-  }
+  if (!saveOnDevice(STORAGE_KEY, entries.length > 0 ? JSON.stringify(entries) : undefined)) return false;
 
   queue.value = entries;
   return true;

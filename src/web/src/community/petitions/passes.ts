@@ -4,6 +4,7 @@
  */
 import { ref, watch, type Ref } from 'vue';
 import { fetchJson, Refused, type Ask } from '../../base/api.ts';
+import { readFromDevice, saveOnDevice } from '../../base/device-memory.ts';
 import { forget, remember, remembered } from '../../base/memory.ts';
 import type { PetitionDetails } from '../../base/petition.ts';
 import { communityId, path } from '../community.ts';
@@ -28,21 +29,13 @@ watch(initiatorPass, () => detailsCache.clear(), { flush: 'sync' });
 /** The key under which earlier releases stored the initiator's token. */
 const OLD_PASS_KEY = `yepiao.pass.${communityId}.opening`;
 
-function readOldPass(): string {
-  try {
-    return localStorage.getItem(OLD_PASS_KEY) ?? '';
-  } catch {
-    return '';
-  }
-}
-
 /**
  * Exchanges the cookie for an initiator token if the tab has none. If this fails, the initiator can still use a code.
  */
 async function resumeInitiator(): Promise<void> {
   if (initiatorPass.value) return;
   const answer = await fetchJson(path('initiator/resume'), { withCookies: true, fresh: true }).catch(() => undefined);
-  initiatorPass.value ||= answer?.pass?.secret ?? readOldPass();
+  initiatorPass.value ||= answer?.pass?.secret ?? readFromDevice(OLD_PASS_KEY) ?? '';
 }
 
 /**
@@ -65,7 +58,7 @@ export async function fetchAsInitiator<T>(
 
 export async function signInitiatorOut(): Promise<void> {
   await fetchJson(path('initiator/resume'), { method: 'DELETE', withCookies: true });
-  if (readOldPass()) localStorage.removeItem(OLD_PASS_KEY);
+  saveOnDevice(OLD_PASS_KEY, undefined);
   initiatorPass.value = '';
 }
 

@@ -83,10 +83,7 @@ const TEXTS = {
       v-model="phone"
       :label="t(needsCode ? TEXTS.codePhone : TEXTS.phone)"
       :hint="t(TEXTS.phoneHint)"
-      :most="20"
       type="tel"
-      inputmode="tel"
-      autocomplete="tel"
       optional
       :wrong="wrong['phone']"
     />

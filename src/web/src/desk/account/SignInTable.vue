@@ -3,6 +3,7 @@
 import type { RowOf } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
+import ListTable from '../parts/ListTable.vue';
 
 type Entry = RowOf<'/api/v1/me/sign-ins'>;
 
@@ -52,27 +53,15 @@ const TEXTS = {
 </script>
 
 <template>
-  <div class="scroll" role="region" tabindex="0" :aria-label="t(TEXTS.table)">
-    <table class="list">
-      <thead>
-        <tr>
-          <th scope="col">{{ t(TEXTS.time) }}</th>
-          <th v-if="withLogin" scope="col">{{ t(TEXTS.login) }}</th>
-          <th scope="col">{{ t(TEXTS.event) }}</th>
-          <th scope="col">{{ t(TEXTS.origin) }}</th>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="entry in rows" :key="entry.id">
-          <td>{{ t(moment(entry.at)) }}</td>
-          <td v-if="withLogin">{{ entry.login ?? t(TEXTS.unknown) }}</td>
-          <td>
-            <span :class="{ 'tag warn': SUSPICIOUS_EVENTS.includes(entry.event) }">{{ t(EVENTS[entry.event]) }}</span>{{ ' ' }}
-            <span v-if="entry.current" class="tag good">{{ t(TEXTS.current) }}</span>
-          </td>
-          <td>{{ entry.address }} <small>{{ describeClient(entry.client) }}</small></td>
-        </tr>
-      </tbody>
-    </table>
-  </div>
+  <ListTable :headings="[TEXTS.time, withLogin && TEXTS.login, TEXTS.event, TEXTS.origin]" :label="TEXTS.table">
+    <tr v-for="entry in rows" :key="entry.id">
+      <td>{{ t(moment(entry.at)) }}</td>
+      <td v-if="withLogin">{{ entry.login ?? t(TEXTS.unknown) }}</td>
+      <td>
+        <span :class="{ 'tag warn': SUSPICIOUS_EVENTS.includes(entry.event) }">{{ t(EVENTS[entry.event]) }}</span>{{ ' ' }}
+        <span v-if="entry.current" class="tag good">{{ t(TEXTS.current) }}</span>
+      </td>
+      <td>{{ entry.address }} <small>{{ describeClient(entry.client) }}</small></td>
+    </tr>
+  </ListTable>
 </template>

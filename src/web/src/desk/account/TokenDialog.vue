@@ -10,6 +10,7 @@ import { api } from '../client.ts';
 import { DAY } from '../local-time.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import { DESK_TEXTS } from '../words.ts';
 import type { SecondFactor } from './codes.ts';
 import CredentialFields from './CredentialFields.vue';
@@ -112,10 +113,7 @@ const TEXTS = {
         :problem="problem"
         :code-error="wrong['code']"
       />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.create) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.create)" :disabled="sending" @cancel="$emit('close')" />
     </form>
   </DialogFrame>
 </template>

@@ -2,6 +2,7 @@
 /** A form field for uploading, renaming, downloading and removing attachments. */
 import { ref, useId, useTemplateRef, watchPostEffect } from 'vue';
 import type { Annex } from '../../base/annex.ts';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { size } from '../../base/figures.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { asRefused } from '../../base/query.ts';
@@ -56,9 +57,8 @@ const errors = ref<string[]>([]);
 const picker = useTemplateRef<HTMLInputElement>('picker');
 watchPostEffect(() => picker.value?.setCustomValidity(sending.value ? t(TEXTS.sending) : ''));
 
-async function attach(input: HTMLInputElement): Promise<void> {
-  const files = [...(input.files ?? [])];
-  input.value = '';
+async function attach(event: Event): Promise<void> {
+  const files = takeFiles(event);
   sending.value = true;
   errors.value = [];
 
@@ -126,13 +126,7 @@ const findError = (index: number): string | undefined =>
       <!-- There is no `accept` filter, so that users who pick a Word file are told how to convert it. -->
       <label class="small-button file">
         {{ '+' }}
-        {{ t(TEXTS.add) }}<input
-          ref="picker"
-          type="file"
-          multiple
-          @click="sending && $event.preventDefault()"
-          @change="attach($event.target as HTMLInputElement)"
-        />
+        {{ t(TEXTS.add) }}<input ref="picker" type="file" multiple @click="sending && $event.preventDefault()" @change="attach($event)" />
       </label>
       <small class="soft" role="status">
         {{ ' ' }}{{ t(sending ? TEXTS.sending : TEXTS.kinds) }}

@@ -24,11 +24,11 @@ import { linkTo } from '../link.ts';
 import { TEXTS as MEETINGS } from '../meetings/words.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
+import PrintButton from '../parts/PrintButton.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
 import { isInGroup, usePlace } from '../work.ts';
-import PrintButton from './PrintButton.vue';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();

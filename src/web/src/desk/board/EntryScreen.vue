@@ -15,13 +15,13 @@ import { linkTo } from '../link.ts';
 import type { Post } from '../parts/group-post.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import NoticeText from '../parts/NoticeText.vue';
+import PrintButton from '../parts/PrintButton.vue';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import { describeEntryRemains } from '../take-downs/words.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import './board.css';
 import { formatNoticeBody, toNoticeParts } from './paper.ts';
-import PrintButton from './PrintButton.vue';
 import { DRAFTS, TEXTS } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();

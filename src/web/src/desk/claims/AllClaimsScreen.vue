@@ -5,6 +5,7 @@ import { groupedSerial, room } from '../../base/figures.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
 import ListFrame from '../parts/ListFrame.vue';
+import ListTable from '../parts/ListTable.vue';
 import PageActions from '../parts/PageActions.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import { claimsPage, flatOf, linkToClaim } from './claims.ts';
@@ -30,43 +31,27 @@ const formLink = computed(() => {
   </PageActions>
   <RecordTabs :community="community" />
   <ListFrame
+    v-slot="{ rows }"
     :page="(query) => claimsPage(community, query)"
     :search="t(TEXTS.find)"
     :sheet="{ path: `/api/v1/communities/${community}/claims`, name: t(TEXTS.list) }"
-    :states="[
-      { value: 'all', name: t(TEXTS.all) },
-      ...Object.entries(STATES).map(([value, name]) => ({ value, name: t(name) })),
-    ]"
+    :states="{ all: TEXTS.all, ...STATES }"
+    :empty="TEXTS.none"
   >
-    <template #default="{ rows }">
-      <div class="scroll">
-        <table class="list">
-          <thead>
-            <tr>
-              <th>{{ t(TEXTS.unit) }}</th>
-              <th>{{ t(TEXTS.filed) }}</th>
-              <th>{{ t(TEXTS.state) }}</th>
-              <th>{{ t(TEXTS.number) }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="claim in rows" :key="claim.id">
-              <td>
-                <RouterLink :to="linkToClaim(community, claim)">{{ t(room(flatOf(claim))) }}</RouterLink>
-                <span v-if="claim.is_phone_change" class="tag apart">{{ t(TEXTS.phoneChange) }}</span>
-              </td>
-              <td>{{ t(moment(claim.created_at)) }}</td>
-              <td>
-                <span class="tag" :class="{ warn: claim.state === 'open', good: claim.state === 'confirmed' }">
-                  {{ t(STATES[claim.state]) }}
-                </span>
-              </td>
-              <td>{{ groupedSerial(claim.number) }}</td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
-    </template>
-    <template #none><p class="empty">{{ t(TEXTS.none) }}</p></template>
+    <ListTable :headings="[TEXTS.unit, TEXTS.filed, TEXTS.state, TEXTS.number]">
+      <tr v-for="claim in rows" :key="claim.id">
+        <td>
+          <RouterLink :to="linkToClaim(community, claim)">{{ t(room(flatOf(claim))) }}</RouterLink>
+          <span v-if="claim.is_phone_change" class="tag apart">{{ t(TEXTS.phoneChange) }}</span>
+        </td>
+        <td>{{ t(moment(claim.created_at)) }}</td>
+        <td>
+          <span class="tag" :class="{ warn: claim.state === 'open', good: claim.state === 'confirmed' }">
+            {{ t(STATES[claim.state]) }}
+          </span>
+        </td>
+        <td>{{ groupedSerial(claim.number) }}</td>
+      </tr>
+    </ListTable>
   </ListFrame>
 </template>

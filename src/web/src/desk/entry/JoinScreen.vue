@@ -230,10 +230,7 @@ const newLinkAdvice = computed(() => {
             v-model="phone"
             :label="t(TEXTS.phone)"
             :hint="t(TEXTS.phoneHint)"
-            :most="20"
             type="tel"
-            inputmode="tel"
-            autocomplete="tel"
             optional
             :wrong="wrong['phone']"
           />

@@ -117,10 +117,7 @@ const TEXTS = {
         v-if="missing === 'phone'"
         v-model="phone"
         :label="t(TEXTS.phone)"
-        :most="20"
         type="tel"
-        inputmode="tel"
-        autocomplete="tel"
         optional
         :wrong="wrong['phone']"
       />

@@ -1,5 +1,5 @@
 /** Remembers who has signed in on this device, because colleagues often take turns at one laptop. */
-import { readFromDevice, saveOnDevice } from '../device-memory.ts';
+import { readFromDevice, saveOnDevice } from '../../base/device-memory.ts';
 
 const KEY = 'yepiao.desk.logins';
 const MAX_LOGINS = 4;
@@ -12,4 +12,4 @@ export function rememberLogin(login: string): void {
   saveOnDevice(KEY, [login, ...others].slice(0, MAX_LOGINS).join('\n'));
 }
 
-export const forgetLogins = (): void => saveOnDevice(KEY, undefined);
+export const forgetLogins = (): void => void saveOnDevice(KEY, undefined);

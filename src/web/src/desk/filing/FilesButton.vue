@@ -2,10 +2,11 @@
 /** A button that uploads files to an empty folder, or opens the folder once it has files. */
 import { Paperclip, Upload } from 'lucide';
 import { ref } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { t } from '../../i18n/index.ts';
-import { SCANS, takeFiles, uploadDocuments } from '../documents.ts';
+import { SCANS, uploadDocuments } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import FolderPart from '../parts/FolderPart.vue';
 import { TEXTS } from './words.ts';

@@ -5,6 +5,7 @@
  */
 import { Download, Files, FolderCheck, Printer, Scale, TriangleAlert, Upload } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import { hasShares } from '../../base/money.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -16,7 +17,7 @@ import { useQuery } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
 import { api, download } from '../client.ts';
-import { SCANS, takeFiles } from '../documents.ts';
+import { SCANS } from '../documents.ts';
 import ShareButtons from '../scope/ShareButtons.vue';
 import { maySeeExactFigures } from '../exact-figures.ts';
 import { saveBytes } from '../file.ts';

@@ -1,7 +1,7 @@
 /** Decides who is offered a home's next action, and where it is done. The server enforces the permissions. */
 import { linkTo } from '../link.ts';
 import { linkToFlat } from '../roll/flats.ts';
-import { mayOpen } from '../timeline/access.ts';
+import { mayOpen } from '../screens.ts';
 import type { Home, ListContext } from './homes.ts';
 
 export function mayAct({ action }: Home, { roles, summary, mayRecord, mayPrint }: ListContext): boolean {

@@ -7,6 +7,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import ListTable from '../parts/ListTable.vue';
 import type { ImportPath } from './draft-import.ts';
 import { COLUMNS, REPAIRS, TEXTS } from './words.ts';
 
@@ -24,28 +25,15 @@ const describeCount = (): string =>
 <template>
   <FoldPart :title="t(TEXTS.corrected)" :hint="describeCount()" :icon="WandSparkles" @toggle="toggle">
     <MoreRows v-if="open" v-slot="{ rows }" :page="loadPage">
-      <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.corrected)">
-        <table class="list">
-          <thead>
-            <tr>
-              <th scope="col">{{ t(TEXTS.line) }}</th>
-              <th scope="col">{{ t(TEXTS.column) }}</th>
-              <th scope="col">{{ t(TEXTS.from) }}</th>
-              <th scope="col">{{ t(TEXTS.to) }}</th>
-              <th scope="col">{{ t(TEXTS.why) }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="(correction, index) in rows" :key="index">
-              <td>{{ correction.line }}</td>
-              <td>{{ t(COLUMNS[correction.column] ?? TEXTS.column) }}</td>
-              <td lang="zh-CN">{{ correction.from || t(TEXTS.empty) }}</td>
-              <td lang="zh-CN">{{ correction.to }}</td>
-              <td>{{ t(REPAIRS[correction.code] ?? TEXTS.why) }}</td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
+      <ListTable :headings="[TEXTS.line, TEXTS.column, TEXTS.from, TEXTS.to, TEXTS.why]" :label="TEXTS.corrected">
+        <tr v-for="(correction, index) in rows" :key="index">
+          <td>{{ correction.line }}</td>
+          <td>{{ t(COLUMNS[correction.column] ?? TEXTS.column) }}</td>
+          <td lang="zh-CN">{{ correction.from || t(TEXTS.empty) }}</td>
+          <td lang="zh-CN">{{ correction.to }}</td>
+          <td>{{ t(REPAIRS[correction.code] ?? TEXTS.why) }}</td>
+        </tr>
+      </ListTable>
     </MoreRows>
   </FoldPart>
 </template>

@@ -2,6 +2,7 @@
 /** A drop zone and file picker for a spreadsheet. */
 import { FileSpreadsheet } from 'lucide';
 import { ref, useId } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { SHEETS } from './files.ts';
@@ -15,16 +16,9 @@ const emit = defineEmits<{ pick: [file: File] }>();
 const id = useId();
 const isDraggingOver = ref(false);
 
-function pickFirst(files: FileList | null | undefined): void {
+function pickFirst(files: ArrayLike<File> | undefined): void {
   const file = files?.[0];
   if (file && !isUploading) emit('pick', file);
-}
-
-function choose(event: Event): void {
-  const input = event.target as HTMLInputElement;
-  pickFirst(input.files);
-  // Reset the input, so that the same file can be picked again after it is corrected.
-  input.value = '';
 }
 
 function drop(event: DragEvent): void {
@@ -44,7 +38,14 @@ const DROP = bilingual('或者把文件拖到这里', 'or drop the file here');
     @drop.prevent="drop"
   >
     <span class="tile good"><AppIcon :icon="FileSpreadsheet" /></span>
-    <input :id="id" class="unseen" type="file" :accept="SHEETS" :disabled="isUploading" @change="choose" />
+    <input
+      :id="id"
+      class="unseen"
+      type="file"
+      :accept="SHEETS"
+      :disabled="isUploading"
+      @change="pickFirst(takeFiles($event))"
+    />
     <label :for="id" class="button main">{{ label }}</label>
     <span class="soft">{{ t(DROP) }}</span>
     <slot />

@@ -4,7 +4,7 @@ import { nextTick, onMounted, ref, useTemplateRef } from 'vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { t } from '../../i18n/index.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
-import { DESK_TEXTS } from '../words.ts';
+import FormActions from '../parts/FormActions.vue';
 import { REASONS, TEXTS } from './words.ts';
 
 const { name, sending } = defineProps<{ /** Describes the rows. */ name: string; sending: boolean }>();
@@ -24,10 +24,7 @@ onMounted(async () => {
       <p><strong>{{ name }}</strong></p>
       <p class="panel warn">{{ t(TEXTS.leaveNote) }}</p>
       <ChoiceField v-model="reason" :label="t(TEXTS.reason)" :choices="choices" />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.confirmLeaveOut) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.confirmLeaveOut)" :disabled="sending" @cancel="$emit('close')" />
     </form>
   </DialogFrame>
 </template>

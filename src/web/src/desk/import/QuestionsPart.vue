@@ -2,6 +2,7 @@
 /** Exports the unresolved rows as a workbook for someone else to fill in, and imports their answers. */
 import { Download } from 'lucide';
 import { ref, useId } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { count } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -28,9 +29,7 @@ const save = (): Promise<void> =>
   });
 
 async function uploadAnswers(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  const file = input.files?.[0];
-  input.value = '';
+  const [file] = takeFiles(event);
   if (!file) return;
 
   await send(async () => {

@@ -5,6 +5,7 @@ import { area, count, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
@@ -61,10 +62,6 @@ const effects = computed(() =>
     ? changes.value.effects_keeping_others
     : changes.value?.effects,
 );
-const choices = computed(() => [
-  { value: 'keep' as const, name: t(TEXTS.keepOthers) },
-  { value: 'drop' as const, name: t(TEXTS.dropOthers) },
-]);
 
 const KINDS: readonly (readonly [Kind, Bilingual])[] = [
   ['removed', TEXTS.removed],
@@ -177,7 +174,7 @@ const labelRemoval = (flats: number): Bilingual =>
           <ChoiceField
             v-model="missingFlatsChoice"
             :label="t(TEXTS.missingFlats)"
-            :choices="choices"
+            :choices="toChoices({ keep: TEXTS.keepOthers, drop: TEXTS.dropOthers })"
             :wrong="unanswered && !missingFlatsChoice ? t(TEXTS.chooseForMissingFlats) : ''"
           />
         </div>

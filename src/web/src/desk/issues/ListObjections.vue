@@ -6,14 +6,14 @@ import { describeObjectionCounts } from '../../community/issues/issue.ts';
 import { TEXTS as PUBLIC } from '../../community/issues/words.ts';
 import { t } from '../../i18n/index.ts';
 import { TEXTS as OBJECTION } from '../objections/words.ts';
+import { mayOpen } from '../screens.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import EnterDialog from './EnterDialog.vue';
 import IssueQueue from './IssueQueue.vue';
-import { SCREENS } from './screens.ts';
 
 defineProps<{ community: string; list: string }>();
 const { community: communityWork } = usePlace();
-const canHandle = computed(() => rolesIn(communityWork.value).some((role) => SCREENS[0]?.roles.includes(role)));
+const canHandle = computed(() => mayOpen('issues', rolesIn(communityWork.value)));
 const counts = shallowRef<Schema<'IssueFigures'>>();
 const showsEnterDialog = ref(false);
 /** Used as a `key`: incrementing it reloads the objections. */

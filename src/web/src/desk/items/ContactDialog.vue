@@ -87,7 +87,7 @@ async function saveContact(): Promise<void> {
     <TextField
       v-model="draft.fields.phone"
       type="tel"
-      inputmode="tel"
+      autocomplete="off"
       :label="t(TEXTS.phone)"
       :hint="t(TEXTS.phoneHint)"
       :most="19"

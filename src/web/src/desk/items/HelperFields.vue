@@ -18,7 +18,7 @@ const helper = defineModel<Helper>({ required: true });
       <TextField
         v-model="helper.phone"
         type="tel"
-        inputmode="tel"
+        autocomplete="off"
         :label="t(TEXTS.phone)"
         :most="19"
         :wrong="wrong['phone']"

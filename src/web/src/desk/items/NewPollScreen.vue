@@ -22,12 +22,12 @@ import TemplateList from '../next-vote/TemplateList.vue';
 import { fillIn, TEMPLATES, type Template } from '../next-vote/templates.ts';
 import { buildPollTitle, findFreeTitle, TEXTS as NEXT, type NumberedTitle } from '../next-vote/words.ts';
 import { findPlace, loadPlaces } from '../office/places.ts';
+import FormActions from '../parts/FormActions.vue';
 import { findQuestion, TEXTS as PETITION } from '../petitions/words.ts';
 import { listPolls } from '../polls.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import { loadWork, tasksOf, usePlace } from '../work.ts';
-import { DESK_TEXTS } from '../words.ts';
 import { checkMobile, isPhone, saveHelper, type Helper } from './contact.ts';
 import HelperFields from './HelperFields.vue';
 import { MODELS } from './models.ts';
@@ -243,10 +243,7 @@ const create = (text: PollText): Promise<void> =>
         :convener="draft.fields.convener"
         :is-partial="draft.fields.extent.length > 0"
       />
-      <div class="actions kept">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.create) }}</button>
-        <button type="button" class="button" @click="draft.clear()">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions class="kept" :label="t(TEXTS.create)" :disabled="sending" @cancel="draft.clear()" />
     </form>
     <template v-else>
       <FormProblem :problem="problem" />

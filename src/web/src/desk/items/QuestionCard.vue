@@ -3,6 +3,7 @@
 import { computed, useId } from 'vue';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
@@ -51,13 +52,6 @@ const example = computed(() => {
   // A subject with default wording needs no example.
   return subject.value?.title ? undefined : subject.value?.example;
 });
-const kinds = computed(
-  () =>
-    [
-      { value: 'matter', name: t(OFFER_TEXTS.yesNo) },
-      { value: 'choice', name: t(OFFER_TEXTS.choice) },
-    ] as const,
-);
 const model = computed(() => MODELS[question.value.subject]);
 
 const gaps = computed(() => findGaps(`${question.value.title}\n${question.value.text}`));
@@ -84,7 +78,7 @@ const lines = computed(() => {
       v-model="question.kind"
       class="inline"
       :label="t(OFFER_TEXTS.kind)"
-      :choices="kinds"
+      :choices="toChoices({ matter: OFFER_TEXTS.yesNo, choice: OFFER_TEXTS.choice })"
     />
     <!-- The title names the member to be recalled. -->
     <h3 v-if="isRecall" lang="zh-CN">{{ question.title }}</h3>

@@ -4,6 +4,7 @@ import { computed, reactive, ref, useId } from 'vue';
 import type { Form } from '../../base/form.ts';
 import { KNOWN, sourceSaid } from '../../base/known-rules.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
@@ -11,6 +12,7 @@ import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { KEYS } from '../../public/items/words.ts';
 import type { Place } from '../office/places.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import { COLON, DESK_TEXTS } from '../words.ts';
 import { describeRuleValue } from './rules.ts';
 import { describeLegalLeeway, listValues, NUMBERS, ID_METHODS, PROXIES, SEATS } from './variants.ts';
@@ -79,10 +81,6 @@ const TEXTS = {
     'For example: article 9 of the rules of procedure, or the decision of 2 April',
   ),
 };
-const bases = computed(() => [
-  { value: 'S' as const, name: t(TEXTS.text) },
-  { value: 'A' as const, name: t(TEXTS.agreed) },
-]);
 </script>
 
 <template>
@@ -153,12 +151,9 @@ const bases = computed(() => [
         </label>
       </div>
 
-      <ChoiceField v-model="basis" :label="t(TEXTS.basis)" :choices="bases" />
+      <ChoiceField v-model="basis" :label="t(TEXTS.basis)" :choices="toChoices({ S: TEXTS.text, A: TEXTS.agreed })" />
       <TextField v-model="source" :label="t(TEXTS.source)" :hint="t(TEXTS.sourceHint)" :lines="2" :most="500" />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="form.sending.value">{{ t(DESK_TEXTS.save) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(DESK_TEXTS.save)" :disabled="form.sending.value" @cancel="$emit('close')" />
     </form>
   </DialogFrame>
 </template>

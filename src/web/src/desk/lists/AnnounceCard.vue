@@ -4,9 +4,10 @@ import { computed } from 'vue';
 import { chineseOnly, t } from '../../i18n/index.ts';
 import type { Post } from '../parts/group-post.ts';
 import GroupPost from '../parts/GroupPost.vue';
+import PrintButton from '../parts/PrintButton.vue';
 import { usePlace } from '../work.ts';
 import type { ListPath, NamedList } from './list.ts';
-import PrintButton from './PrintButton.vue';
+import { toSheetPath } from './list.ts';
 import { periodLabel, PURPOSES, scopeLabel, TEXTS } from './words.ts';
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; isNextStep?: boolean }>();
@@ -36,8 +37,8 @@ const post = computed(
     <p v-if="list.state !== 'closed'" class="hint">{{ t(TEXTS.announceHint) }}</p>
     <GroupPost :post="post" :is-next-step="isNextStep">
       <template v-if="list.state !== 'closed'">
-        <PrintButton :path="path" sheet="notice" :label="t(TEXTS.printNotice)" :title="list.title" />
-        <PrintButton :path="path" sheet="form" :label="t(TEXTS.printForm)" :title="list.title" />
+        <PrintButton :path="toSheetPath(path, 'notice')" :name="t(TEXTS.printNotice)" :title="list.title" />
+        <PrintButton :path="toSheetPath(path, 'form')" :name="t(TEXTS.printForm)" :title="list.title" />
       </template>
     </GroupPost>
   </section>

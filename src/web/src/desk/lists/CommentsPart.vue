@@ -4,6 +4,7 @@ import { computed, reactive, shallowRef } from 'vue';
 import type { Form } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type RowOf } from '../../base/query.ts';
@@ -66,7 +67,7 @@ async function sendReply(key: Form['key']): Promise<void> {
   selectedComment.value = undefined;
 }
 
-const DECISIONS = Object.entries({ adopted: TEXTS.commentAdopted, declined: TEXTS.commentDeclined });
+const DECISIONS = { adopted: TEXTS.commentAdopted, declined: TEXTS.commentDeclined };
 </script>
 
 <template>
@@ -128,12 +129,7 @@ const DECISIONS = Object.entries({ adopted: TEXTS.commentAdopted, declined: TEXT
       :most="1000"
       :wrong="wrong['summary']"
     />
-    <ChoiceField
-      v-model="fields.decision"
-      class="inline"
-      :label="t(TEXTS.reply)"
-      :choices="DECISIONS.map(([value, name]) => ({ value, name: t(name) }))"
-    />
+    <ChoiceField v-model="fields.decision" class="inline" :label="t(TEXTS.reply)" :choices="toChoices(DECISIONS)" />
     <TextField
       v-model="fields.reason"
       :label="t(TEXTS.reason)"

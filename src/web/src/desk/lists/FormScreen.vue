@@ -14,6 +14,7 @@ import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
+import FormActions from '../parts/FormActions.vue';
 import { requiresCommunityVote } from '../scope/scope.ts';
 import ScopePicker from '../scope/ScopePicker.vue';
 import { takeFollowUp } from '../issues/follow-up.ts';
@@ -22,7 +23,6 @@ import { SUBJECTS } from '../items/subjects.ts';
 import { linkTo } from '../link.ts';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import { findGaps } from '../next-vote/leftovers.ts';
-import { DESK_TEXTS } from '../words.ts';
 import {
   toRequestBody,
   emptyList,
@@ -241,10 +241,7 @@ async function leaveForm(): Promise<void> {
         <ConvenerField v-model="convener" :label="t(TEXTS.convener)" />
       </FoldPart>
       <!-- These buttons are not sticky. They would cover the choice of who is asked, and the list could be sent before the user has seen it. -->
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.toPreview) }}</button>
-        <button type="button" class="button" @click="leaveForm">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.toPreview)" :disabled="sending" @cancel="leaveForm" />
     </form>
   </AskedPart>
 </template>

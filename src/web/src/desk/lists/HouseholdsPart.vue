@@ -25,7 +25,7 @@ async function loadPage({
     ...(end < matches.length && { next: String(end) }),
   };
 }
-const STATES = Object.entries({ all: TEXTS.everybody, silent: TEXTS.didNotAnswer, answered: TEXTS.answeredLabel });
+const STATES = { all: TEXTS.everybody, silent: TEXTS.didNotAnswer, answered: TEXTS.answeredLabel };
 </script>
 
 <template>
@@ -35,7 +35,7 @@ const STATES = Object.entries({ all: TEXTS.everybody, silent: TEXTS.didNotAnswer
     :key="households.map(({ at, withdrawn }) => at ?? withdrawn).join()"
     :page="loadPage"
     :search="t(TEXTS.flat)"
-    :states="STATES.map(([value, name]) => ({ value, name: t(name) }))"
+    :states="STATES"
   >
     <div class="scroll" tabindex="0">
       <table class="list">

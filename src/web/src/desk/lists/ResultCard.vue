@@ -9,11 +9,11 @@ import { download } from '../client.ts';
 import { saveDraft } from '../draft.ts';
 import { saveBytes, saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
+import PrintButton from '../parts/PrintButton.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { COLON } from '../words.ts';
 import { draftKey, toListFields } from './form.ts';
-import { listFileUrl, type ListPath, type NamedList, type Totals } from './list.ts';
-import PrintButton from './PrintButton.vue';
+import { listFileUrl, toSheetPath, type ListPath, type NamedList, type Totals } from './list.ts';
 import TotalsTable from './TotalsTable.vue';
 import VerdictLine from './VerdictLine.vue';
 import { TEXTS } from './words.ts';
@@ -35,7 +35,7 @@ function copyToNewDraft(): void {
 <template>
   <template v-if="totals.verdict && list.subject">
     <VerdictLine :path="path" :verdict="totals.verdict" :note="t(describeMajority(list.subject))">
-      <PrintButton :path="path" sheet="notice" :label="t(TEXTS.printResult)" :title="list.title" main />
+      <PrintButton :path="toSheetPath(path, 'notice')" :name="t(TEXTS.printResult)" :title="list.title" main />
     </VerdictLine>
     <p v-if="list.disclosure?.remarks.some(({ warns }) => warns)" class="panel warn">{{ t(PUBLIC.verdictDepends) }}</p>
     <p v-if="totals.verdict === 'carried' && list.subject === 'rebuilding'" class="panel warn">
@@ -52,13 +52,17 @@ function copyToNewDraft(): void {
     :heading="t(TEXTS.answeredOf(totals.answered.people, totals.entitled.people))"
     :note="t(TEXTS.noDecision)"
   >
-    <PrintButton :path="path" sheet="notice" :label="t(TEXTS.printResult)" :title="list.title" main />
+    <PrintButton :path="toSheetPath(path, 'notice')" :name="t(TEXTS.printResult)" :title="list.title" main />
   </VerdictCard>
   <section class="card">
     <h2>{{ t(TEXTS.totals) }}</h2>
     <TotalsTable :list="list" :totals="totals" />
     <div class="actions">
-      <PrintButton :path="path" sheet="table" :label="t(TEXTS.printTable)" :title="`${list.title} ${t(TEXTS.table)}`" />
+      <PrintButton
+        :path="toSheetPath(path, 'table')"
+        :name="t(TEXTS.printTable)"
+        :title="`${list.title} ${t(TEXTS.table)}`"
+      />
       <button type="button" class="button" :disabled="sending" @click="saveXlsx">{{ t(TEXTS.saveTable) }}</button>
       <small>{{ t(TEXTS.tableHint) }}</small>
     </div>

@@ -13,6 +13,7 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
+import ListTable from '../parts/ListTable.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
 import { isInGroup, usePlace } from '../work.ts';
@@ -121,48 +122,37 @@ const save = (): Promise<void> =>
           </div>
         </fieldset>
       </section>
-      <div class="scroll">
-        <table class="list">
-          <thead>
-            <tr>
-              <th>{{ t(TEXTS.paysColumn) }}</th>
-              <th>{{ t(TEXTS.weight) }}</th>
-              <th class="number">{{ t(TEXTS.share) }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="(flat, index) in flats" :key="index">
-              <td>
-                <label class="tick">
-                  <input v-model="flat.pays" type="checkbox" />
-                  <span>
-                    {{ t(room(flat.unit)) }}
-                    <small v-if="flat.in_favour === false">{{ t(TEXTS.notInFavour) }}</small>
-                  </span>
-                </label>
-              </td>
-              <td>
-                <input
-                  v-if="flat.pays"
-                  v-model.number="flat.typedWeight"
-                  class="list-weight"
-                  type="number"
-                  min="0"
-                  max="10000"
-                  step="0.01"
-                  required
-                  :aria-label="`${t(room(flat.unit))} ${t(TEXTS.weight)}`"
-                />
-              </td>
-              <td class="number">{{ t(money(amounts[index] ?? 0)) }}</td>
-            </tr>
-            <tr class="sum">
-              <td colspan="2">{{ t(TEXTS.sum) }}</td>
-              <td class="number">{{ t(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
+      <ListTable :headings="[TEXTS.paysColumn, TEXTS.weight, TEXTS.share]" :numbers="[TEXTS.share]">
+        <tr v-for="(flat, index) in flats" :key="index">
+          <td>
+            <label class="tick">
+              <input v-model="flat.pays" type="checkbox" />
+              <span>
+                {{ t(room(flat.unit)) }}
+                <small v-if="flat.in_favour === false">{{ t(TEXTS.notInFavour) }}</small>
+              </span>
+            </label>
+          </td>
+          <td>
+            <input
+              v-if="flat.pays"
+              v-model.number="flat.typedWeight"
+              class="list-weight"
+              type="number"
+              min="0"
+              max="10000"
+              step="0.01"
+              required
+              :aria-label="`${t(room(flat.unit))} ${t(TEXTS.weight)}`"
+            />
+          </td>
+          <td class="number">{{ t(money(amounts[index] ?? 0)) }}</td>
+        </tr>
+        <tr class="sum">
+          <td colspan="2">{{ t(TEXTS.sum) }}</td>
+          <td class="number">{{ t(money(amounts.reduce((sum, share) => sum + share, 0))) }}</td>
+        </tr>
+      </ListTable>
       <div v-if="isInGroup(context.community.value)" class="actions kept">
         <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.saveShares) }}</button>
         <span class="soft">{{ t(TEXTS.sharesPublic) }}</span>

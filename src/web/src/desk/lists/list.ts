@@ -19,3 +19,6 @@ export const readList = (path: ListPath): Promise<NamedList> =>
 /** Builds the URL of a file of the list. The typed client does not download files. */
 export const listFileUrl = ({ community, list }: ListPath, rest: string): string =>
   `/api/v1/communities/${community}/lists/${list}/${rest}`;
+
+export const toSheetPath = ({ community, list }: ListPath, sheet: 'notice' | 'form' | 'table'): string =>
+  `/api/v1/communities/${community}/lists/${list}/sheets/${sheet}`;

@@ -3,11 +3,12 @@
  * Records a proxy, a guardian or assisted voting. The user first finds the flat and checks its owner, then enters the
  * signed form and uploads its scan.
  */
-import { computed, reactive, shallowRef, useId, useTemplateRef } from 'vue';
+import { reactive, shallowRef, useId, useTemplateRef } from 'vue';
 import { Refused } from '../../base/api.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { orNone, type Schema } from '../../base/query.ts';
@@ -15,10 +16,11 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import { SCANS, uploadDocuments } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import TimeField from '../parts/TimeField.vue';
 import { closeOf } from '../timeline/dates.ts';
 import { tell } from '../told.ts';
-import { DESK_TEXTS, labelled } from '../words.ts';
+import { labelled } from '../words.ts';
 import { KINDS, TEXTS, type Kind } from './words.ts';
 
 const { own, kind } = defineProps<{ own: Schema<'Poll'>; kind: Kind }>();
@@ -42,15 +44,6 @@ const voter = shallowRef<Schema<'SlipListed'>>();
 const recorded = shallowRef<Schema<'MandateShown'>>();
 const id = useId();
 const scanInput = useTemplateRef<HTMLInputElement>('files');
-
-const yesNoChoices = computed(() => [
-  { value: 'no', name: t(TEXTS.no) },
-  { value: 'yes', name: t(TEXTS.yes) },
-]);
-const scopes = computed(() => [
-  { value: 'free', name: t(TEXTS.free) },
-  { value: 'instructed', name: t(TEXTS.instructed) },
-]);
 
 const findVoter = (): Promise<void> =>
   send(async () => {
@@ -105,10 +98,7 @@ const record = (number: number): Promise<void> =>
         :most="60"
         :wrong="wrong['unit'] ?? problem?.message"
       />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.find) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.find)" :disabled="sending" @cancel="$emit('close')" />
     </form>
     <form v-else @submit.prevent="record(voter.number)">
       <p lang="zh-CN"><strong>{{ t(room(voter.address)) }} {{ voter.name }}</strong></p>
@@ -141,7 +131,7 @@ const record = (number: number): Promise<void> =>
           v-model="fields.staff"
           class="inline"
           :label="t(TEXTS.staff)"
-          :choices="yesNoChoices"
+          :choices="toChoices({ no: TEXTS.no, yes: TEXTS.yes })"
         />
         <template v-if="kind === 'proxy'">
           <fieldset class="field" :class="{ wrong: wrong['items'] }">
@@ -153,7 +143,12 @@ const record = (number: number): Promise<void> =>
             <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
             <p v-else-if="fields.items.length < own.items.length" class="panel warn">{{ t(TEXTS.partly) }}</p>
           </fieldset>
-          <ChoiceField v-model="fields.scope" class="inline" :label="t(TEXTS.scope)" :choices="scopes" />
+          <ChoiceField
+            v-model="fields.scope"
+            class="inline"
+            :label="t(TEXTS.scope)"
+            :choices="toChoices({ free: TEXTS.free, instructed: TEXTS.instructed })"
+          />
           <TimeField v-model="fields.until" :label="t(TEXTS.until)" ends :wrong="wrong['until']" />
         </template>
       </template>
@@ -163,10 +158,7 @@ const record = (number: number): Promise<void> =>
         <input :id="id" ref="files" type="file" multiple required :accept="SCANS" />
       </div>
       <FormProblem :problem="problem" />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.record) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.record)" :disabled="sending" @cancel="$emit('close')" />
     </form>
   </DialogFrame>
 </template>

@@ -67,41 +67,40 @@ async function withdraw(): Promise<void> {
       </template>
     </section>
     <ListFrame
+      v-slot="{ rows }"
       :key="refreshCount"
       :page="loadPage"
       :search="t(TEXTS.search)"
       :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/mandates`, name: t(TEXTS.heading) }"
+      :empty="TEXTS.none"
     >
-      <template #default="{ rows }">
-        <ul class="list">
-          <li v-for="row in rows" :key="row.id">
-            <div class="grow">
-              <strong lang="zh-CN">{{ t(room(row.address)) }} {{ row.owner }}</strong>
-              {{ ' ' }}
-              <small>{{ t(area(row.area)) }}</small>
-              <span class="tag apart" :class="{ bad: row.state === 'scan_missing' }">{{ t(STATES[row.state]) }}</span>
-              <p>{{ t(KINDS[row.kind as Kind].name) }} · <span lang="zh-CN">{{ row.names }}</span></p>
-              <p v-if="row.authority">
-                {{ t(TEXTS.items) }}
-                {{ row.authority.items.map((item) => item + 1).join(', ') }} ·
-                {{ t(row.authority.instructed ? TEXTS.instructed : TEXTS.free) }} ·
-                {{ t(TEXTS.until) }}
-                {{ t(deadline(row.authority.until)) }}
-              </p>
-            </div>
-            <button type="button" class="small-button" @click="viewedMandate = row">{{ t(TEXTS.scans) }}</button>
-            <button
-              v-if="canRecord && !['used', 'withdrawn'].includes(row.state)"
-              type="button"
-              class="small-button"
-              @click="idToWithdraw = row.id"
-            >
-              {{ t(TEXTS.withdraw) }}
-            </button>
-          </li>
-        </ul>
-      </template>
-      <template #none><p class="empty">{{ t(TEXTS.none) }}</p></template>
+      <ul class="list">
+        <li v-for="row in rows" :key="row.id">
+          <div class="grow">
+            <strong lang="zh-CN">{{ t(room(row.address)) }} {{ row.owner }}</strong>
+            {{ ' ' }}
+            <small>{{ t(area(row.area)) }}</small>
+            <span class="tag apart" :class="{ bad: row.state === 'scan_missing' }">{{ t(STATES[row.state]) }}</span>
+            <p>{{ t(KINDS[row.kind as Kind].name) }} · <span lang="zh-CN">{{ row.names }}</span></p>
+            <p v-if="row.authority">
+              {{ t(TEXTS.items) }}
+              {{ row.authority.items.map((item) => item + 1).join(', ') }} ·
+              {{ t(row.authority.instructed ? TEXTS.instructed : TEXTS.free) }} ·
+              {{ t(TEXTS.until) }}
+              {{ t(deadline(row.authority.until)) }}
+            </p>
+          </div>
+          <button type="button" class="small-button" @click="viewedMandate = row">{{ t(TEXTS.scans) }}</button>
+          <button
+            v-if="canRecord && !['used', 'withdrawn'].includes(row.state)"
+            type="button"
+            class="small-button"
+            @click="idToWithdraw = row.id"
+          >
+            {{ t(TEXTS.withdraw) }}
+          </button>
+        </li>
+      </ul>
     </ListFrame>
     <MandateDialog v-if="kindToRecord" :own="pollDetails" :kind="kindToRecord" @close="close" />
   </AskedPart>

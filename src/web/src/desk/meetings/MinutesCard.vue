@@ -3,11 +3,11 @@
 import { useRouter } from 'vue-router';
 import { useForm } from '../../base/form.ts';
 import { chineseOnly, t } from '../../i18n/index.ts';
-import PrintButton from '../board/PrintButton.vue';
 import { api, download } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { startPollWithText } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
+import PrintButton from '../parts/PrintButton.vue';
 import { tell } from '../told.ts';
 import { COLON, labelled } from '../words.ts';
 import { hasPassed, type Meeting } from './meeting.ts';

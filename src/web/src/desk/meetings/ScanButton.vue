@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** Uploads pictures or a PDF of the signed minutes. */
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import { t } from '../../i18n/index.ts';
 import { SCANS } from '../documents.ts';
@@ -12,11 +13,8 @@ const { path, refresh } = defineProps<{
 }>();
 const { sending, problem, send } = useForm();
 
-async function upload(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  await send(() => uploadScans(path, [...(input.files ?? [])]).finally(() => void refresh()));
-  input.value = '';
-}
+const upload = (event: Event): Promise<void> =>
+  send(() => uploadScans(path, takeFiles(event)).finally(() => void refresh()));
 </script>
 
 <template>

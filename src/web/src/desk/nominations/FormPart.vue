@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The fields of the nomination form, in the same order as on paper. */
-import { computed } from 'vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import TextField from '../../base/parts/TextField.vue';
 import TickField from '../../base/parts/TickField.vue';
 import { t } from '../../i18n/index.ts';
@@ -18,14 +18,6 @@ const { wrong, signed } = defineProps<{
 }>();
 /** The fields are mutated in place, because the parent component stores them as a draft. */
 const form = defineModel<PaperForm>({ required: true });
-const sexes = computed(() => [
-  { value: 'male' as const, name: t(NOMINATION_TEXTS.male) },
-  { value: 'female' as const, name: t(NOMINATION_TEXTS.female) },
-]);
-const yesNo = computed(() => [
-  { value: 'no' as const, name: t(NOMINATION_TEXTS.no) },
-  { value: 'yes' as const, name: t(NOMINATION_TEXTS.yes) },
-]);
 function answerNoToAll(): void {
   for (const name of statements) form.value.statements[name] = 'no';
 }
@@ -37,7 +29,7 @@ function answerNoToAll(): void {
     v-model="form.sex"
     class="inline"
     :label="t(NOMINATION_TEXTS.sex)"
-    :choices="sexes"
+    :choices="toChoices({ male: NOMINATION_TEXTS.male, female: NOMINATION_TEXTS.female })"
     :wrong="wrong['sex']"
   />
   <div class="short-fields">
@@ -112,7 +104,7 @@ function answerNoToAll(): void {
       v-model="form.statements[name]"
       class="inline answer"
       :label="t(STATEMENTS[name])"
-      :choices="yesNo"
+      :choices="toChoices({ no: NOMINATION_TEXTS.no, yes: NOMINATION_TEXTS.yes })"
       :wrong="form.statements[name] ? undefined : wrong[`statements/${name}`]"
     />
     <h2>{{ t(TEXTS.signatures) }}</h2>

@@ -4,6 +4,7 @@ import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import { Refused, type FieldProblem } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
@@ -66,15 +67,6 @@ function selectPhoto(file: File | undefined): void {
 }
 onBeforeUnmount(() => selectPhoto(undefined));
 
-const origins = computed(() => [
-  { value: 'self_nominated' as const, name: t(TEXTS.self) },
-  { value: 'owners' as const, name: t(TEXTS.owners) },
-  { value: 'body' as const, name: t(TEXTS.body) },
-]);
-const signatures = computed(() => [
-  { value: 'yes' as const, name: t(TEXTS.signedYes) },
-  { value: 'no' as const, name: t(TEXTS.signedNo) },
-]);
 const { sending, problem, wrong, key, send } = useForm('form/');
 const createdNomination = shallowRef<RecordedNomination>();
 
@@ -182,7 +174,7 @@ const save = (): Promise<void> =>
         v-model="fields.origin"
         class="inline"
         :label="t(TEXTS.how)"
-        :choices="origins"
+        :choices="toChoices({ self_nominated: TEXTS.self, owners: TEXTS.owners, body: TEXTS.body })"
         :wrong="wrong['origin']"
       />
       <RecommenderField
@@ -211,8 +203,7 @@ const save = (): Promise<void> =>
           v-model="fields.phone"
           :label="t(TEXTS.phone)"
           type="tel"
-          inputmode="tel"
-          :most="20"
+          autocomplete="off"
           optional
           :wrong="wrong['phone']"
         />
@@ -257,7 +248,7 @@ const save = (): Promise<void> =>
           v-model="fields.signed"
           class="inline"
           :label="t(TEXTS.consentAsk)"
-          :choices="signatures"
+          :choices="toChoices({ yes: TEXTS.signedYes, no: TEXTS.signedNo })"
           :wrong="wrong['signed']"
         />
         <p v-if="fields.signed === 'no'" class="panel">{{ t(TEXTS.notYetNote) }}</p>

@@ -5,6 +5,7 @@ import { computed, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
@@ -26,10 +27,6 @@ const emit = defineEmits<{ changed: []; close: []; done: [] }>();
 const { sending, problem, wrong, send } = useForm();
 const { rule, order, manualOrder, reason, needsReason, publication } = useBallotOrder(() => election);
 const accepted = computed(() => listAccepted(election));
-const rules = computed(() => [
-  { value: 'strokes' as const, name: t(TEXTS.strokes) },
-  { value: 'draw' as const, name: t(TEXTS.draw) },
-]);
 
 const CONSEQUENCES = [
   { icon: Lock, text: TEXTS.closesNominations },
@@ -72,7 +69,13 @@ const publish = (): Promise<void> =>
         <FormProblem v-else :problem="problem" />
         <PublishChecks :place="place" :election="election" />
 
-        <ChoiceField v-model="rule" class="order-rules" :class="`by-${rule}`" :label="t(TEXTS.rule)" :choices="rules" />
+        <ChoiceField
+          v-model="rule"
+          class="order-rules"
+          :class="`by-${rule}`"
+          :label="t(TEXTS.rule)"
+          :choices="toChoices({ strokes: TEXTS.strokes, draw: TEXTS.draw })"
+        />
         <StrokeOrder
           v-if="rule === 'strokes'"
           v-model:reason="reason"

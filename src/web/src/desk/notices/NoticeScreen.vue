@@ -36,13 +36,11 @@ const roles = computed(() => rolesIn(context.community.value));
 const canEdit = computed(() => isInGroup(context.community.value));
 
 const noticeQuery = useQuery(async () => {
-  const requests = notice
-    .split(',')
-    .map((id) =>
-      versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
-        params: { path: { ...path, notice: id } },
-      }),
-    );
+  const requests = notice.split(',').map((id) =>
+    versioned.GET('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', {
+      params: { path: { ...path, notice: id } },
+    }),
+  );
   const [{ poll: pollDetails, timeline }, all] = await Promise.all([
     readProgress(community, poll),
     Promise.all(requests),

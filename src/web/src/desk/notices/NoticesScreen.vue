@@ -17,6 +17,7 @@ import { dayNamed, moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NewsList from '../news/NewsList.vue';
+import ListTable from '../parts/ListTable.vue';
 import { readTimeline } from '../timeline/progress.ts';
 import { isUnposted } from '../timeline/warnings.ts';
 import { isInGroup, usePlace } from '../work.ts';
@@ -214,36 +215,25 @@ const createDraft = (kind: Schema<'NoticeKind'>): Promise<void> =>
 
     <section v-if="written.length > 0" class="card">
       <h2>{{ t(TEXTS.all) }}</h2>
-      <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.all)">
-        <table class="list">
-          <thead>
-            <tr>
-              <th>{{ t(TEXTS.notice) }}</th>
-              <th>{{ t(TEXTS.state) }}</th>
-              <td></td>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="{ notice, kind, name, time } in written" :key="notice.id">
-              <td><RouterLink :to="linkOf(notice)">{{ t(name) }}</RouterLink></td>
-              <td>{{ t(describeStatus(notice)) }}</td>
-              <td>
-                <button
-                  v-if="canEdit && kind && time !== 'later' && notice.digest && !isOnHold(kind.kind)"
-                  type="button"
-                  class="small-button"
-                  :disabled="sending"
-                  @click="createDraft(kind.kind)"
-                >
-                  {{ t(TEXTS.another) }}<span class="unseen">
-                    {{ ' ' }}{{ t(name) }}
-                  </span>
-                </button>
-              </td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
+      <ListTable :headings="[TEXTS.notice, TEXTS.state, null]" :label="TEXTS.all">
+        <tr v-for="{ notice, kind, name, time } in written" :key="notice.id">
+          <td><RouterLink :to="linkOf(notice)">{{ t(name) }}</RouterLink></td>
+          <td>{{ t(describeStatus(notice)) }}</td>
+          <td>
+            <button
+              v-if="canEdit && kind && time !== 'later' && notice.digest && !isOnHold(kind.kind)"
+              type="button"
+              class="small-button"
+              :disabled="sending"
+              @click="createDraft(kind.kind)"
+            >
+              {{ t(TEXTS.another) }}<span class="unseen">
+                {{ ' ' }}{{ t(name) }}
+              </span>
+            </button>
+          </td>
+        </tr>
+      </ListTable>
     </section>
 
     <NewsList v-if="canEdit" :poll="pollDetails" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Takes or chooses a photo of one posting location. */
+import { takeFiles } from '../../base/chosen-files.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
-import { takeFiles } from '../documents.ts';
 
 defineProps<{ label: Bilingual; place: string; camera?: boolean; large?: boolean }>();
 const emit = defineEmits<{ chosen: [photo: File] }>();

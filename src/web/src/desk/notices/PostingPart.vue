@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Helps staff post final notices together, with one print job and one photo per location. */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import QrCode from '../../base/QrCode.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
@@ -8,7 +9,6 @@ import { hasPublicAddress } from '../../base/service.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
-import { takeFiles } from '../documents.ts';
 import { linkTo } from '../link.ts';
 import { quiet, told } from '../told.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';

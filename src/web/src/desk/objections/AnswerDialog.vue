@@ -15,8 +15,9 @@ import { api, readAll } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import { addressOf } from '../roll/flats.ts';
-import { DESK_TEXTS, labelled } from '../words.ts';
+import { labelled } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import {
   DECISIONS,
@@ -191,12 +192,11 @@ const publish = (): Promise<void> =>
       </details>
       <FormProblem :problem="problem" />
       <p class="hint">{{ t(TEXTS.atOnce) }}</p>
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || !detailsQuery.value">
-          {{ t(current.answer ? TEXTS.replace : TEXTS.publish) }}
-        </button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions
+        :label="t(current.answer ? TEXTS.replace : TEXTS.publish)"
+        :disabled="sending || !detailsQuery.value"
+        @cancel="$emit('close')"
+      />
     </form>
     <template v-else-if="current.answer">
       <h3>{{ t(labelled(TEXTS.answer, NAMES[current.answer.decision] ?? TEXTS.answer)) }}</h3>

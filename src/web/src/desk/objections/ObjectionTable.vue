@@ -8,6 +8,7 @@ import { useKeys } from '../keys.ts';
 import { loadAnswers } from '../news/load.ts';
 import NewsButton from '../news/NewsButton.vue';
 import { usesKeyboard } from '../parts/keyboard.ts';
+import ListTable from '../parts/ListTable.vue';
 import type { Objection } from './answer.ts';
 import { TEXTS } from './words.ts';
 
@@ -40,47 +41,43 @@ const hasSeveralRows = computed(() => rows.length > 1);
 </script>
 
 <template>
-  <div class="scroll">
-    <table class="list">
-      <thead>
-        <tr>
-          <th scope="col" class="number">{{ t(TEXTS.number) }}</th>
-          <th scope="col">{{ t(TEXTS.about) }}</th>
-          <th scope="col">{{ t(TEXTS.by) }}</th>
-          <th scope="col">{{ t(TEXTS.at) }}</th>
-          <th scope="col">{{ t(rows[0]?.answer || rows[0]?.withdrawn_at ? TEXTS.answer : TEXTS.until) }}</th>
-          <td></td>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="(row, index) in rows" :key="row.number" :class="{ chosen: usesKeyboard && index === selectedIndex }">
-          <td class="number">{{ row.number }}</td>
-          <td>{{ t(ABOUT[row.about] ?? TEXTS.about) }}</td>
-          <td lang="zh-CN">{{ row.name }}</td>
-          <td>{{ t(day(row.at)) }}</td>
-          <td v-if="row.answer">
-            <span class="tag">{{ t(DECISIONS[row.answer.decision] ?? TEXTS.answer) }}</span>
-            {{ ' ' }}
-            <span lang="zh-CN">{{ row.answer.summary }}</span>
-          </td>
-          <td v-else-if="row.withdrawn_at"><span class="tag">{{ t(OBJECTION_TEXTS.withdrawn) }}</span></td>
-          <td v-else>{{ t(until) }} <span v-if="row.added_to" class="tag warn">{{ t(TEXTS.addedTo) }}</span></td>
-          <td>
-            <button
-              type="button"
-              class="small-button"
-              @click="
-                selectedIndex = index;
-                emit('open', row);
-              "
-            >
-              {{ actionLabel(row) }}
-            </button>
-            <NewsButton v-if="row.answer" :write="() => loadAnswers(poll, row.about)" :poll="poll" />
-          </td>
-        </tr>
-      </tbody>
-    </table>
-  </div>
+  <ListTable
+    :headings="[
+      TEXTS.number,
+      TEXTS.about,
+      TEXTS.by,
+      TEXTS.at,
+      rows[0]?.answer || rows[0]?.withdrawn_at ? TEXTS.answer : TEXTS.until,
+      null,
+    ]"
+    :numbers="[TEXTS.number]"
+  >
+    <tr v-for="(row, index) in rows" :key="row.number" :class="{ chosen: usesKeyboard && index === selectedIndex }">
+      <td class="number">{{ row.number }}</td>
+      <td>{{ t(ABOUT[row.about] ?? TEXTS.about) }}</td>
+      <td lang="zh-CN">{{ row.name }}</td>
+      <td>{{ t(day(row.at)) }}</td>
+      <td v-if="row.answer">
+        <span class="tag">{{ t(DECISIONS[row.answer.decision] ?? TEXTS.answer) }}</span>
+        {{ ' ' }}
+        <span lang="zh-CN">{{ row.answer.summary }}</span>
+      </td>
+      <td v-else-if="row.withdrawn_at"><span class="tag">{{ t(OBJECTION_TEXTS.withdrawn) }}</span></td>
+      <td v-else>{{ t(until) }} <span v-if="row.added_to" class="tag warn">{{ t(TEXTS.addedTo) }}</span></td>
+      <td>
+        <button
+          type="button"
+          class="small-button"
+          @click="
+            selectedIndex = index;
+            emit('open', row);
+          "
+        >
+          {{ actionLabel(row) }}
+        </button>
+        <NewsButton v-if="row.answer" :write="() => loadAnswers(poll, row.about)" :poll="poll" />
+      </td>
+    </tr>
+  </ListTable>
   <p v-if="usesKeyboard && hasSeveralRows" class="hint minor">{{ t(TEXTS.next) }}</p>
 </template>

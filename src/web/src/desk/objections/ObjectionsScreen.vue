@@ -34,10 +34,6 @@ const task = computed(() =>
 const rulingTask = computed(() =>
   tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'propose_ruling' && entry.poll === poll),
 );
-const states = computed(() => [
-  { value: 'open', name: t(TEXTS.waiting) },
-  { value: 'answered', name: t(TEXTS.answered) },
-]);
 const route = useRoute();
 const showsAnswered = computed(() => route.query['state'] === 'answered');
 
@@ -87,22 +83,21 @@ async function showEntered(number: number): Promise<void> {
     <NewsButton :write="() => loadAnswers(poll, answeredTopic)" :poll="poll" main />
   </div>
   <ListFrame
+    v-slot="{ rows }"
     :key="refreshCount"
     :page="loadPage"
     :search="t(TEXTS.find)"
-    :states="states"
+    :states="{ open: TEXTS.waiting, answered: TEXTS.answered }"
     :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/objections`, name: t(TEXTS.heading) }"
+    :empty="showsAnswered ? TEXTS.noneAnswered : TEXTS.none"
   >
-    <template #default="{ rows }">
-      <ObjectionTable
-        :poll="poll"
-        :rows="rows"
-        :until="(task?.due && task.when) || TEXTS.soon"
-        :can-answer="canAnswer"
-        @open="selectedObjection = $event"
-      />
-    </template>
-    <template #none><p class="empty">{{ t(showsAnswered ? TEXTS.noneAnswered : TEXTS.none) }}</p></template>
+    <ObjectionTable
+      :poll="poll"
+      :rows="rows"
+      :until="(task?.due && task.when) || TEXTS.soon"
+      :can-answer="canAnswer"
+      @open="selectedObjection = $event"
+    />
   </ListFrame>
   <p class="hint">{{ t(TEXTS.looks) }}</p>
   <FoldPart :title="t(TEXTS.holdsWhat)"><p>{{ t(TEXTS.holds) }}</p></FoldPart>

@@ -3,6 +3,7 @@
 import { reactive } from 'vue';
 import type { Form } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import { t } from '../../i18n/index.ts';
 import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
@@ -41,7 +42,7 @@ async function submit(key: Form['key']): Promise<void> {
       v-model="fields.about"
       class="inline"
       :label="t(TEXTS.enterAbout)"
-      :choices="Object.entries(ABOUT).map(([value, name]) => ({ value, name: t(name) }))"
+      :choices="toChoices(ABOUT)"
       :wrong="wrong['about'] ?? ''"
     />
     <StatementFields :model-value="fields" :words="ON_PAPER" :wrong="wrong" />

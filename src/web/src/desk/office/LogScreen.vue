@@ -8,6 +8,7 @@ import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
+import ListTable from '../parts/ListTable.vue';
 import { PURPOSES } from '../roll/words.ts';
 import { TEXTS } from './words.ts';
 
@@ -40,48 +41,28 @@ function listFlats({ details }: RowOf<'/api/v1/communities/{community}/audit'>):
   <h1 class="unseen">{{ t(TEXTS.log) }}</h1>
   <p class="soft">{{ t(TEXTS.logNote) }}</p>
   <ListFrame
+    v-slot="{ rows }"
     :page="loadPage"
     :search="t(TEXTS.findLog)"
-    :states="[
-      { value: 'all', name: t(TEXTS.all) },
-      { value: 'look', name: t(TEXTS.dataAccess) },
-      { value: 'change', name: t(TEXTS.changes) },
-    ]"
-    :orders="[
-      { value: 'newest', name: t(TEXTS.newest) },
-      { value: 'oldest', name: t(TEXTS.oldest) },
-    ]"
+    :states="{ all: TEXTS.all, look: TEXTS.dataAccess, change: TEXTS.changes }"
+    :orders="{ newest: TEXTS.newest, oldest: TEXTS.oldest }"
     :sheet="{ path: `/api/v1/communities/${community}/audit`, name: t(TEXTS.log) }"
+    :empty="TEXTS.noEntry"
   >
-    <template #default="{ rows }">
-      <div class="scroll">
-        <table class="list">
-          <thead>
-            <tr>
-              <th scope="col">{{ t(TEXTS.time) }}</th>
-              <th scope="col">{{ t(TEXTS.who) }}</th>
-              <th scope="col">{{ t(TEXTS.what) }}</th>
-              <th scope="col">{{ t(TEXTS.flat) }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="entry in rows" :key="entry.seq">
-              <td>{{ t(moment(entry.at)) }}</td>
-              <td lang="zh-CN">{{ entry.name ?? t(TEXTS.service) }}</td>
-              <td>
-                {{ t(entry.words) }}
-                <small v-if="describePurpose(entry)">{{ t(TEXTS.why) }} {{ describePurpose(entry) }}</small>
-                <small v-if="describeTotals(entry)">{{ describeTotals(entry) }}</small>
-              </td>
-              <td lang="zh-CN">
-                {{ entry.address ? t(room(entry.address)) : (entry.room ?? listFlats(entry)) }}
-                {{ entry.nominee }}
-              </td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
-    </template>
-    <template #none><p class="empty">{{ t(TEXTS.noEntry) }}</p></template>
+    <ListTable :headings="[TEXTS.time, TEXTS.who, TEXTS.what, TEXTS.flat]">
+      <tr v-for="entry in rows" :key="entry.seq">
+        <td>{{ t(moment(entry.at)) }}</td>
+        <td lang="zh-CN">{{ entry.name ?? t(TEXTS.service) }}</td>
+        <td>
+          {{ t(entry.words) }}
+          <small v-if="describePurpose(entry)">{{ t(TEXTS.why) }} {{ describePurpose(entry) }}</small>
+          <small v-if="describeTotals(entry)">{{ describeTotals(entry) }}</small>
+        </td>
+        <td lang="zh-CN">
+          {{ entry.address ? t(room(entry.address)) : (entry.room ?? listFlats(entry)) }}
+          {{ entry.nominee }}
+        </td>
+      </tr>
+    </ListTable>
   </ListFrame>
 </template>

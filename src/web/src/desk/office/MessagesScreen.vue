@@ -12,6 +12,7 @@ import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import ListFrame from '../parts/ListFrame.vue';
+import ListTable from '../parts/ListTable.vue';
 import PageActions from '../parts/PageActions.vue';
 import { tell } from '../told.ts';
 import { rolesIn, usePlace } from '../work.ts';
@@ -55,44 +56,31 @@ const sendTestMessage = (): Promise<void> =>
   <p v-if="problem?.code === 'no_phone'" class="panel warn" role="alert">{{ problem.message }}</p>
   <FormProblem v-else :problem="problem" />
   <ListFrame
+    v-slot="{ rows }"
     :page="loadPage"
     :search="t(TEXTS.find)"
-    :states="[
-      { value: 'failed', name: t(SENT.failed) },
-      { value: 'all', name: t(TEXTS.everything) },
-      ...(['waiting', 'accepted', 'delivered'] as const).map((value) => ({ value, name: t(SENT[value]) })),
-    ]"
-    :orders="[
-      { value: 'newest', name: t(TEXTS.newest) },
-      { value: 'oldest', name: t(TEXTS.oldest) },
-    ]"
+    :states="{
+      failed: SENT.failed,
+      all: TEXTS.everything,
+      waiting: SENT.waiting,
+      accepted: SENT.accepted,
+      delivered: SENT.delivered,
+    }"
+    :orders="{ newest: TEXTS.newest, oldest: TEXTS.oldest }"
     :sheet="{ path: `/api/v1/communities/${community}/messages`, name: t(TEXTS.messages) }"
+    :empty="TEXTS.noMessage"
   >
-    <template #default="{ rows }">
-      <div class="scroll">
-        <table class="list">
-          <thead>
-            <tr>
-              <th scope="col">{{ t(TEXTS.time) }}</th>
-              <th scope="col">{{ t(TEXTS.about) }}</th>
-              <th scope="col">{{ t(TEXTS.state) }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="message in rows" :key="message.id">
-              <td>{{ t(moment(message.created_at)) }}</td>
-              <td>{{ t(MESSAGES[message.template]) }}</td>
-              <td>
-                <span class="tag" :class="{ bad: message.state === 'failed', good: message.state === 'delivered' }">
-                  {{ t(SENT[message.state]) }}
-                </span>
-                <small v-if="message.because" class="apart">{{ t(FAILURES[message.because]) }}</small>
-              </td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
-    </template>
-    <template #none><p class="empty">{{ t(TEXTS.noMessage) }}</p></template>
+    <ListTable :headings="[TEXTS.time, TEXTS.about, TEXTS.state]">
+      <tr v-for="message in rows" :key="message.id">
+        <td>{{ t(moment(message.created_at)) }}</td>
+        <td>{{ t(MESSAGES[message.template]) }}</td>
+        <td>
+          <span class="tag" :class="{ bad: message.state === 'failed', good: message.state === 'delivered' }">
+            {{ t(SENT[message.state]) }}
+          </span>
+          <small v-if="message.because" class="apart">{{ t(FAILURES[message.because]) }}</small>
+        </td>
+      </tr>
+    </ListTable>
   </ListFrame>
 </template>

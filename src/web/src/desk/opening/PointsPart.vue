@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** Exports the voter list for the credential authority and uploads the public credentials that it returns. */
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OfflinePage from '../../base/parts/OfflinePage.vue';
@@ -31,10 +32,9 @@ const exportVoters = (): Promise<void> =>
     saveBytes(new Blob([text], { type: 'application/json' }), 'voters.json');
   });
 
-const uploadPoints = (input: HTMLInputElement): Promise<void> =>
+const uploadPoints = (event: Event): Promise<void> =>
   send(async () => {
-    const [file] = input.files ?? [];
-    input.value = '';
+    const [file] = takeFiles(event);
     if (!file) return;
 
     await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/points', { params, ...fileBody(file) });
@@ -63,12 +63,7 @@ const uploadPoints = (input: HTMLInputElement): Promise<void> =>
     <li>
       {{ t(TEXTS.export3) }}
       <label class="small-button file">
-        <input
-          type="file"
-          accept=".json"
-          :disabled="sending"
-          @change="uploadPoints($event.target as HTMLInputElement)"
-        />{{ t(TEXTS.import) }}
+        <input type="file" accept=".json" :disabled="sending" @change="uploadPoints($event)" />{{ t(TEXTS.import) }}
       </label>
     </li>
   </ol>

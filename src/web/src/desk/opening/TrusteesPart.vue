@@ -4,6 +4,7 @@
  * with trustees who work offline.
  */
 import { computed, ref, watch } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -106,12 +107,10 @@ useRepeat(
 /** The trustee whose text is shown for copying by hand, because the browser refused to copy it. */
 const uncopiedPlace = ref<number>();
 const { sending, problem, wrong, send } = useForm();
-const uploadFile = (trustee: Colleague, input: HTMLInputElement): Promise<void> =>
+const uploadFile = (trustee: Colleague, event: Event): Promise<void> =>
   send(async () => {
-    const [file] = input.files ?? [];
+    const [file] = takeFiles(event);
     const task = findPendingTask(trustee);
-    // The same file can be chosen again after a mistake.
-    input.value = '';
     if (!file || !task) return;
 
     await uploadTrusteeFile(community, poll, trustee.place, task, file);
@@ -208,7 +207,7 @@ const saveRoundLabel = computed(() =>
           <strong lang="zh-CN">{{ trustee.name }}</strong>
           <button type="button" class="small-button" @click="saveBoard(trustee)">{{ t(TEXTS.saveBoard) }}</button>
           <label v-if="trustee.task" class="small-button file">
-            <input type="file" :disabled="sending" @change="uploadFile(trustee, $event.target as HTMLInputElement)" />{{ t(TEXTS.takeFile) }}
+            <input type="file" :disabled="sending" @change="uploadFile(trustee, $event)" />{{ t(TEXTS.takeFile) }}
           </label>
         </li>
       </ul>

@@ -3,6 +3,7 @@
 import { computed, reactive, ref } from 'vue';
 import { useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
@@ -33,10 +34,6 @@ const latest = computed(() => box?.proposal ?? box?.seal);
 const delay = computed(() => Date.parse(fields.sealedAt) - Date.parse(closesAt));
 const canVouch = computed(() => delay.value > 0 && delay.value < SEALING_LIMIT_MS);
 const lateBallots = ref<'none' | 'possible' | ''>('');
-const lateBallotChoices = computed(() => [
-  { value: 'none' as const, name: t(SEALS.noLateBallots) },
-  { value: 'possible' as const, name: t(SEALS.maybeLateBallots) },
-]);
 const count = computed(() => readCount(fields.envelopes));
 const { sending, problem, wrong, send } = useForm();
 
@@ -118,7 +115,12 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
           :wrong="wrong['reason']"
         />
       </div>
-      <ChoiceField v-if="canVouch" v-model="lateBallots" :label="t(SEALS.lateQuestion)" :choices="lateBallotChoices" />
+      <ChoiceField
+        v-if="canVouch"
+        v-model="lateBallots"
+        :label="t(SEALS.lateQuestion)"
+        :choices="toChoices({ none: SEALS.noLateBallots, possible: SEALS.maybeLateBallots })"
+      />
       <p v-else-if="delay > 0" class="panel warn" role="alert">{{ t(SEALS.lateWarning) }}</p>
       <button type="submit" class="button main" :disabled="sending">{{ t(SEALS.describe) }}</button>
     </form>

@@ -12,6 +12,7 @@ import { linkTo } from '../link.ts';
 import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
+import ListTable from '../parts/ListTable.vue';
 import SheetView from '../parts/SheetView.vue';
 import TestPage from '../parts/TestPage.vue';
 import BalancePart from './BalancePart.vue';
@@ -86,36 +87,24 @@ const loadPage = ({ q, cursor }: ListQuery) =>
         :search="t(TEXTS.search)"
         :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/papers/list`, name: t(PRINT_TEXTS.ballots) }"
       >
-        <div class="scroll" tabindex="0" role="region" :aria-label="t(TEXTS.all)">
-          <table class="list">
-            <thead>
-              <tr>
-                <th scope="col">{{ t(TEXTS.serial) }}</th>
-                <th scope="col">{{ t(TEXTS.room) }}</th>
-                <th scope="col">{{ t(TEXTS.state) }}</th>
-                <td></td>
-              </tr>
-            </thead>
-            <tbody>
-              <tr v-for="{ serial, address, state, number } in rows" :key="serial">
-                <th scope="row">{{ serial }}</th>
-                <td>{{ address && t(room(address)) }}</td>
-                <td>{{ t(STATES[state]) }}</td>
-                <td>
-                  <button
-                    v-if="canIssue && number && ['issued', 'handed_over'].includes(state)"
-                    type="button"
-                    class="small-button"
-                    :disabled="sending"
-                    @click="reprint(number)"
-                  >
-                    {{ t(TEXTS.again) }}
-                  </button>
-                </td>
-              </tr>
-            </tbody>
-          </table>
-        </div>
+        <ListTable :headings="[TEXTS.serial, TEXTS.room, TEXTS.state, null]" :label="TEXTS.all">
+          <tr v-for="{ serial, address, state, number } in rows" :key="serial">
+            <th scope="row">{{ serial }}</th>
+            <td>{{ address && t(room(address)) }}</td>
+            <td>{{ t(STATES[state]) }}</td>
+            <td>
+              <button
+                v-if="canIssue && number && ['issued', 'handed_over'].includes(state)"
+                type="button"
+                class="small-button"
+                :disabled="sending"
+                @click="reprint(number)"
+              >
+                {{ t(TEXTS.again) }}
+              </button>
+            </td>
+          </tr>
+        </ListTable>
       </ListFrame>
     </FoldPart>
   </AskedPart>

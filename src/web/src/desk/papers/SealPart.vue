@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Once both have confirmed the totals, the tellers print, sign and upload the tally sheet, then review and seal it. */
 import { ref, shallowRef } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TickField from '../../base/parts/TickField.vue';
@@ -42,13 +43,11 @@ const print = (): Promise<void> =>
   });
 
 async function upload(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  const file = input.files?.[0];
+  const [file] = takeFiles(event);
   if (file)
     await sendChange(() =>
       api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/scan', { params, ...fileBody(file) }),
     );
-  input.value = '';
 }
 
 const downloadScan = (): Promise<void> =>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Records one stairwell's signature list. Choosing its photo confirms the hand-out to every ticked flat. */
 import { computed, reactive } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import type { Schema } from '../../base/query.ts';
@@ -44,9 +45,8 @@ async function record(photos: readonly File[]): Promise<void> {
 }
 
 async function recordWithPhotos(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  if (input.files?.length) await record([...input.files]);
-  input.value = '';
+  const photos = takeFiles(event);
+  if (photos.length > 0) await record(photos);
 }
 </script>
 

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** Lists the scans in one of a poll's folders. Users can download them, and add or delete them if permitted. */
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api, download } from '../client.ts';
-import { removeDocument, SCANS, takeFiles, uploadDocuments } from '../documents.ts';
+import { removeDocument, SCANS, uploadDocuments } from '../documents.ts';
 import { saveBytes } from '../file.ts';
 import { tell } from '../told.ts';
 

@@ -11,31 +11,28 @@ import { useForm } from '../../base/form.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { toQueryString, type Page } from '../../base/query.ts';
-import { bilingual, t } from '../../i18n/index.ts';
+import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { saveSheet } from '../file.ts';
 import type { ListQuery } from '../pages.ts';
 import { DESK_TEXTS } from '../words.ts';
 
-export type { ListQuery };
-
-interface Choice {
-  readonly value: string;
-  readonly name: string;
-}
+/** The labels of a filter's values. The first one is the default. */
+type Choices = Readonly<Record<string, Bilingual>>;
 
 const {
   page,
   search = '',
-  states = [],
-  orders = [],
+  states = {},
+  orders = {},
   sheet,
 } = defineProps<{
   page: (toQueryString: ListQuery) => Promise<Page<Row> & { readonly count?: number }>;
   /** The placeholder of the search field. Leave it empty to hide the field. */
   search?: string;
-  /** The status filters. The first one is the default. */
-  states?: readonly Choice[];
-  orders?: readonly Choice[];
+  states?: Choices;
+  orders?: Choices;
+  /** What to say if there are no rows. For more than a sentence, use the `none` slot. */
+  empty?: Bilingual;
   /** The URL and file name for the .xlsx export. */
   sheet?: {
     readonly path: string;
@@ -57,8 +54,8 @@ const param = (name: string, fallback = ''): string => String(route.query[name] 
 const searchText = ref(param('q'));
 const filters = computed(() => {
   const q = param('q');
-  const state = param('state', states[0]?.value);
-  const order = param('order', orders[0]?.value);
+  const state = param('state', Object.keys(states)[0]);
+  const order = param('order', Object.keys(orders)[0]);
   return { ...(q && { q }), ...(state && { state }), ...(order && { order }) };
 });
 const setFilter = (name: string, value: string): Promise<unknown> =>
@@ -103,20 +100,20 @@ const totalLabel = computed(() =>
         <button type="submit" class="small-button">{{ t(TEXTS.find) }}</button>
       </template>
       <select
-        v-if="states.length > 1"
+        v-if="Object.keys(states).length > 1"
         :value="filters.state"
         :aria-label="t(TEXTS.show)"
         @change="setFilter('state', ($event.target as HTMLSelectElement).value)"
       >
-        <option v-for="choice in states" :key="choice.value" :value="choice.value">{{ choice.name }}</option>
+        <option v-for="(name, value) in states" :key="value" :value="value">{{ t(name) }}</option>
       </select>
       <select
-        v-if="orders.length > 1"
+        v-if="Object.keys(orders).length > 1"
         :value="filters.order"
         :aria-label="t(TEXTS.order)"
         @change="setFilter('order', ($event.target as HTMLSelectElement).value)"
       >
-        <option v-for="choice in orders" :key="choice.value" :value="choice.value">{{ choice.name }}</option>
+        <option v-for="(name, value) in orders" :key="value" :value="value">{{ t(name) }}</option>
       </select>
       <slot name="more" />
       <span v-if="total !== undefined" class="soft small" role="status">{{ t(totalLabel) }}</span>
@@ -128,7 +125,7 @@ const totalLabel = computed(() =>
     <MoreRows :key="JSON.stringify(filters)" :page="load">
       <template #default="{ rows }"><slot :rows="rows" /></template>
       <template #none>
-        <slot name="none"><p class="empty">{{ t(TEXTS.none) }}</p></slot>
+        <slot name="none"><p class="empty">{{ t(empty ?? TEXTS.none) }}</p></slot>
       </template>
     </MoreRows>
   </div>

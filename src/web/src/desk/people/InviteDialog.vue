@@ -10,6 +10,7 @@ import { COMMON_TEXTS } from '../../base/words.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import type { Grant } from '../screen.ts';
 import { usePlace } from '../work.ts';
@@ -165,10 +166,7 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
         <label v-if="role !== 'property_company'" class="tick">
           <input v-model="isPropertyStaff" type="checkbox" />{{ t(TEXTS.isProperty) }}
         </label>
-        <div class="actions">
-          <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.make) }}</button>
-          <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-        </div>
+        <FormActions :label="t(TEXTS.make)" :disabled="sending" @cancel="$emit('close')" />
       </form>
     </template>
   </DialogFrame>

@@ -15,8 +15,9 @@ import {
 } from '../../base/petition.ts';
 import { saveBytes } from '../../base/save.ts';
 import { t } from '../../i18n/index.ts';
-import PrintButton from '../board/PrintButton.vue';
 import { api, download } from '../client.ts';
+import ListTable from '../parts/ListTable.vue';
+import PrintButton from '../parts/PrintButton.vue';
 import { TEXTS } from './words.ts';
 
 const { community, petition } = defineProps<{ community: string; petition: string }>();
@@ -73,42 +74,21 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
     <p v-if="details.doubtful_withdrawals.length > 0" class="panel warn">
       {{ t(TEXTS.doubtfulWithdrawals) }}{{ details.doubtful_withdrawals.map(({ unit, name }) => `${t(room(unit))} ${name}`).join(' · ') }}
     </p>
-    <div class="scroll">
-      <table class="list">
-        <thead>
-          <tr>
-            <th
-              v-for="heading in [
-                TEXTS.unit,
-                TEXTS.name,
-                TEXTS.area,
-                TEXTS.signingMethod,
-                TEXTS.signedAt,
-                TEXTS.checkColumn,
-              ]"
-              :key="heading.en"
-            >
-              {{ t(heading) }}
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="signature in details.signatures" :key="signature.id">
-            <td>{{ signature.units.map((unit) => t(room(unit))).join(' · ') }}</td>
-            <td lang="zh-CN">{{ signature.name }}</td>
-            <td>{{ t(area(signature.area)) }}</td>
-            <td>
-              {{ t(describeChannel(signature)) }}
-              <span v-if="signature.from_changed_number" class="tag warn">{{ t(TEXTS.changedNumber) }}</span>
-              <span v-else-if="signature.entered_again" class="tag warn">{{ t(ENTERED_AGAIN) }}</span>
-            </td>
-            <td>{{ t(moment(signature.at)) }}</td>
-            <td v-if="details.petition.has_roll || signature.on_roll">{{ t(TEXTS.onRoll) }}</td>
-            <td v-else><span class="tag warn">{{ t(details.check ? TEXTS.notOnRoll : UNCHECKED) }}</span></td>
-          </tr>
-        </tbody>
-      </table>
-    </div>
+    <ListTable :headings="[TEXTS.unit, TEXTS.name, TEXTS.area, TEXTS.signingMethod, TEXTS.signedAt, TEXTS.checkColumn]">
+      <tr v-for="signature in details.signatures" :key="signature.id">
+        <td>{{ signature.units.map((unit) => t(room(unit))).join(' · ') }}</td>
+        <td lang="zh-CN">{{ signature.name }}</td>
+        <td>{{ t(area(signature.area)) }}</td>
+        <td>
+          {{ t(describeChannel(signature)) }}
+          <span v-if="signature.from_changed_number" class="tag warn">{{ t(TEXTS.changedNumber) }}</span>
+          <span v-else-if="signature.entered_again" class="tag warn">{{ t(ENTERED_AGAIN) }}</span>
+        </td>
+        <td>{{ t(moment(signature.at)) }}</td>
+        <td v-if="details.petition.has_roll || signature.on_roll">{{ t(TEXTS.onRoll) }}</td>
+        <td v-else><span class="tag warn">{{ t(details.check ? TEXTS.notOnRoll : UNCHECKED) }}</span></td>
+      </tr>
+    </ListTable>
     <p v-if="details.petition.digest" class="soft">{{ t(DIGEST_LABEL) }} <code>{{ details.petition.digest }}</code></p>
   </template>
 </template>

@@ -20,7 +20,7 @@ import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { useRepeat } from '../repeat.ts';
-import { mayOpen } from '../timeline/access.ts';
+import { mayOpen } from '../screens.ts';
 import { writePollPost } from '../timeline/post.ts';
 import { isCounted, readProgress } from '../timeline/progress.ts';
 import StepButton from '../timeline/StepButton.vue';

@@ -3,7 +3,7 @@
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
-import { mayOpen } from '../timeline/access.ts';
+import { mayOpen } from '../screens.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import { RUN_OFF } from './words.ts';
 

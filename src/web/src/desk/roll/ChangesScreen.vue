@@ -56,11 +56,8 @@ const loadPage = ({ cursor }: ListQuery) =>
           </option>
         </select>
       </p>
-      <ListFrame :key="since" :page="loadPage">
-        <template #default="{ rows }">
-          <ChangesTable :community="community" :changes="rows" current="after" />
-        </template>
-        <template #none><p class="empty">{{ t(TEXTS.same) }}</p></template>
+      <ListFrame v-slot="{ rows }" :key="since" :page="loadPage" :empty="TEXTS.same">
+        <ChangesTable :community="community" :changes="rows" current="after" />
       </ListFrame>
     </template>
   </AskedPart>

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { area, room } from '../../base/figures.ts';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
+import ListTable from '../parts/ListTable.vue';
 import { linkToFlat } from './flats.ts';
 import { CHANGED_FIELD_LABELS, TEXTS, USES } from './words.ts';
 
@@ -25,37 +26,25 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
 </script>
 
 <template>
-  <div class="scroll">
-    <table class="list">
-      <thead>
-        <tr>
-          <th>{{ t(TEXTS.room) }}</th>
-          <th>{{ t(TEXTS.what) }}</th>
-          <th>{{ t(labels.before) }}</th>
-          <th>{{ t(labels.after) }}</th>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="change in changes" :key="change.building + change.stair + change.room">
-          <td>
-            <RouterLink v-if="change[current]" :to="linkToFlat(community, change)">
-              {{ t(room(change)) }}
-            </RouterLink>
-            <template v-else>{{ t(room(change)) }}</template>
-          </td>
-          <td>
-            {{
-              !change.before
-                ? t(labels.added)
-                : !change.after
-                  ? t(labels.removed)
-                  : change.facets.map((facet) => t(CHANGED_FIELD_LABELS[facet])).join(' · ')
-            }}
-          </td>
-          <td>{{ change.before ? describeUnit(change.before) : '–' }}</td>
-          <td>{{ change.after ? describeUnit(change.after) : '–' }}</td>
-        </tr>
-      </tbody>
-    </table>
-  </div>
+  <ListTable :headings="[TEXTS.room, TEXTS.what, labels.before, labels.after]">
+    <tr v-for="change in changes" :key="change.building + change.stair + change.room">
+      <td>
+        <RouterLink v-if="change[current]" :to="linkToFlat(community, change)">
+          {{ t(room(change)) }}
+        </RouterLink>
+        <template v-else>{{ t(room(change)) }}</template>
+      </td>
+      <td>
+        {{
+          !change.before
+            ? t(labels.added)
+            : !change.after
+              ? t(labels.removed)
+              : change.facets.map((facet) => t(CHANGED_FIELD_LABELS[facet])).join(' · ')
+        }}
+      </td>
+      <td>{{ change.before ? describeUnit(change.before) : '–' }}</td>
+      <td>{{ change.after ? describeUnit(change.after) : '–' }}</td>
+    </tr>
+  </ListTable>
 </template>

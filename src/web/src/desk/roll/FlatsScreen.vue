@@ -8,6 +8,7 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
+import ListTable from '../parts/ListTable.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import { linkToFlat } from './flats.ts';
 import NoRoll from './NoRoll.vue';
@@ -32,14 +33,6 @@ const loadPage = (listQuery: ListQuery) =>
     params: { path, query: { limit: 100, ...buildingFilter.value, ...listQuery } },
   });
 
-const uses = computed(() => [
-  { value: 'all', name: t(TEXTS.anyUse) },
-  ...Object.entries(USES).map(([value, name]) => ({ value, name: t(name) })),
-]);
-const orders = computed(() => [
-  { value: 'address', name: t(TEXTS.byRoom) },
-  { value: 'largest', name: t(TEXTS.byArea) },
-]);
 /** The API omits areas for canvassers. */
 const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
   rows.some((flat) => typeof flat.area_centi_m2 === 'number');
@@ -53,8 +46,8 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
     :key="building"
     :page="loadPage"
     :search="t(TEXTS.find)"
-    :states="uses"
-    :orders="orders"
+    :states="{ all: TEXTS.anyUse, ...USES }"
+    :orders="{ address: TEXTS.byRoom, largest: TEXTS.byArea }"
     :sheet="{ path: `/api/v1/communities/${community}/roll/units`, query: buildingFilter, name: t(TEXTS.heading) }"
   >
     <template #more>
@@ -71,26 +64,17 @@ const hasAreas = (rows: readonly Schema<'RollUnit'>[]): boolean =>
       </select>
     </template>
     <template #default="{ rows }">
-      <div class="scroll">
-        <table class="list">
-          <thead>
-            <tr>
-              <th>{{ t(TEXTS.room) }}</th>
-              <th>{{ t(TEXTS.owners) }}</th>
-              <th v-if="hasAreas(rows)" class="number">{{ t(TEXTS.area) }}</th>
-              <th>{{ t(TEXTS.use) }}</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="flat in rows" :key="flat.id">
-              <td><RouterLink :to="linkToFlat(community, flat)">{{ t(room(flat)) }}</RouterLink></td>
-              <td lang="zh-CN">{{ flat.names }}</td>
-              <td v-if="hasAreas(rows)" class="number">{{ t(area(flat.area_centi_m2 ?? 0)) }}</td>
-              <td>{{ t(USES[flat.use]) }}</td>
-            </tr>
-          </tbody>
-        </table>
-      </div>
+      <ListTable
+        :headings="[TEXTS.room, TEXTS.owners, hasAreas(rows) && TEXTS.area, TEXTS.use]"
+        :numbers="[TEXTS.area]"
+      >
+        <tr v-for="flat in rows" :key="flat.id">
+          <td><RouterLink :to="linkToFlat(community, flat)">{{ t(room(flat)) }}</RouterLink></td>
+          <td lang="zh-CN">{{ flat.names }}</td>
+          <td v-if="hasAreas(rows)" class="number">{{ t(area(flat.area_centi_m2 ?? 0)) }}</td>
+          <td>{{ t(USES[flat.use]) }}</td>
+        </tr>
+      </ListTable>
     </template>
     <template v-if="buildings.value?.items.length === 0" #none><NoRoll :community="community" /></template>
   </ListFrame>

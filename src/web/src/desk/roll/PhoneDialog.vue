@@ -78,7 +78,7 @@ async function save(key: Form['key']): Promise<void> {
       v-if="!isRemoving"
       v-model="phone"
       type="tel"
-      inputmode="tel"
+      autocomplete="off"
       :label="t(TEXTS.phone)"
       :hint="t(TEXTS.hint)"
       :most="30"

@@ -7,6 +7,7 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
+import ListTable from '../parts/ListTable.vue';
 import { rolesIn, usePlace } from '../work.ts';
 import { bracketed } from '../words.ts';
 import { linkToFlat } from './flats.ts';
@@ -45,49 +46,32 @@ const totals = ({ parking_counts, with_parking, without_parking }: Version) =>
         v-slot="{ rows }"
         :page="(query) => loadPage(version!.id, query)"
         :search="t(TEXTS.findVoter)"
-        :states="[
-          { value: 'several', name: t(TEXTS.several) },
-          { value: 'all', name: t(TEXTS.everybody) },
-        ]"
-        :orders="[
-          { value: 'number', name: t(TEXTS.byRoom) },
-          { value: 'most_units', name: t(TEXTS.byUnits) },
-          { value: 'largest', name: t(TEXTS.byArea) },
-        ]"
+        :states="{ several: TEXTS.several, all: TEXTS.everybody }"
+        :orders="{ number: TEXTS.byRoom, most_units: TEXTS.byUnits, largest: TEXTS.byArea }"
         :sheet="{ path: path(version.id), name: `${t(TEXTS.voters)} ${t(versionName(version.number))}` }"
       >
-        <div class="scroll">
-          <table class="list">
-            <thead>
-              <tr>
-                <th>{{ t(TEXTS.owner) }}</th>
-                <th>{{ t(TEXTS.units) }}</th>
-              </tr>
-            </thead>
-            <tbody>
-              <tr v-for="voter in rows" :key="voter.number">
-                <td class="voter-sum">
-                  <strong lang="zh-CN">{{ voter.name }}</strong>
-                  <br />
-                  {{ t(weight(flatsOf(voter))) }} · {{ t(area(voter.area_centi_m2)) }}
-                </td>
-                <td>
-                  <ul class="flats">
-                    <li v-for="unit in voter.units" :key="unit.building + unit.stair + unit.room">
-                      <component
-                        :is="mayViewFlats ? 'RouterLink' : 'span'"
-                        :to="mayViewFlats ? linkToFlat(community, unit) : undefined"
-                      >
-                        {{ t(room(unit)) }}
-                      </component>
-                      <small v-if="!unit.counts">{{ t(bracketed(TEXTS.noArea)) }}</small>
-                    </li>
-                  </ul>
-                </td>
-              </tr>
-            </tbody>
-          </table>
-        </div>
+        <ListTable :headings="[TEXTS.owner, TEXTS.units]">
+          <tr v-for="voter in rows" :key="voter.number">
+            <td class="voter-sum">
+              <strong lang="zh-CN">{{ voter.name }}</strong>
+              <br />
+              {{ t(weight(flatsOf(voter))) }} · {{ t(area(voter.area_centi_m2)) }}
+            </td>
+            <td>
+              <ul class="flats">
+                <li v-for="unit in voter.units" :key="unit.building + unit.stair + unit.room">
+                  <component
+                    :is="mayViewFlats ? 'RouterLink' : 'span'"
+                    :to="mayViewFlats ? linkToFlat(community, unit) : undefined"
+                  >
+                    {{ t(room(unit)) }}
+                  </component>
+                  <small v-if="!unit.counts">{{ t(bracketed(TEXTS.noArea)) }}</small>
+                </li>
+              </ul>
+            </td>
+          </tr>
+        </ListTable>
       </ListFrame>
     </template>
   </AskedPart>

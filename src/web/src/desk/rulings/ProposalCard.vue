@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Shows a proposed ruling, and lets the user confirm or withdraw it if the service allows that. */
 import { ref } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
@@ -42,15 +43,13 @@ const withdraw = (): Promise<void> =>
   });
 
 async function uploadOrder(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  const file = input.files?.[0];
+  const [file] = takeFiles(event);
   if (!file) return;
 
   await send(async () => {
     await api.PUT('/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan', { params, ...fileBody(file) });
     emit('changed');
   });
-  input.value = '';
 }
 </script>
 

@@ -61,15 +61,7 @@ const TEXTS = {
     <header><h2>{{ t(TEXTS.heading) }}</h2></header>
     <p class="soft">{{ t(TEXTS.hint) }}</p>
     <FormProblem :problem="problem" />
-    <TextField
-      v-model="phone"
-      :label="t(TEXTS.phone)"
-      :most="20"
-      type="tel"
-      inputmode="tel"
-      autocomplete="tel"
-      :wrong="wrong['phone']"
-    />
+    <TextField v-model="phone" :label="t(TEXTS.phone)" type="tel" :wrong="wrong['phone']" />
     <div role="status">
       <p v-if="successMessage" class="panel good"><b>{{ t(successMessage) }}</b> {{ t(TEXTS.notReceivedHint) }}</p>
       <p v-if="result?.failure" class="panel bad">

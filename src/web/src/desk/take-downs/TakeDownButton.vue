@@ -6,6 +6,7 @@
 import { computed, reactive, ref } from 'vue';
 import type { Form } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { GROUNDS, type Ground, type TakeDownMark } from '../../base/take-down.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
@@ -70,9 +71,6 @@ const scopes = computed((): Scope[] => {
   return (Object.keys(SCOPES) as Scope[]).filter((scope) => isStillPublic[scope]);
 });
 const scopeChoices = computed(() => scopes.value.map((value) => ({ value, name: t(SCOPES[value]) })));
-const groundChoices = computed(() =>
-  (Object.keys(GROUNDS) as Ground[]).map((value) => ({ value, name: t(GROUNDS[value]) })),
-);
 const asksScope = computed(() => scopes.value.some((scope) => scope !== 'text'));
 
 const isOpen = ref(false);
@@ -151,7 +149,7 @@ async function takeDown(key: Form['key']): Promise<void> {
       :choices="scopeChoices"
       :wrong="wrong['scope']"
     />
-    <ChoiceField v-model="fields.ground" :label="t(TEXTS.ground)" :choices="groundChoices" />
+    <ChoiceField v-model="fields.ground" :label="t(TEXTS.ground)" :choices="toChoices(GROUNDS)" />
     <TextField
       v-model="fields.reason"
       :label="t(TEXTS.reason)"

@@ -11,10 +11,10 @@ import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { invitationWords } from '../people/invitation-words.ts';
 import { readStaff } from '../people/staff.ts';
-import { DESK_TEXTS } from '../words.ts';
 import { listSittingMembers, type Member, type Term } from './term.ts';
 import { describeInvitation, TEXTS } from './words.ts';
 
@@ -79,12 +79,11 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
             {{ person.name }} ({{ person.login }})</option>
         </select>
       </label>
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">
-          {{ t(account ? TEXTS.linkAccount : TEXTS.makeLink) }}
-        </button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions
+        :label="t(account ? TEXTS.linkAccount : TEXTS.makeLink)"
+        :disabled="sending"
+        @cancel="$emit('close')"
+      />
     </form>
   </DialogFrame>
 </template>

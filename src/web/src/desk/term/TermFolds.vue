@@ -5,10 +5,10 @@ import { computed } from 'vue';
 import { describeAlternate, describeTerm } from '../../base/committee.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { t } from '../../i18n/index.ts';
-import PrintButton from '../board/PrintButton.vue';
 import { dayNamed } from '../calendar.ts';
 import LawCitation from '../parts/LawCitation.vue';
 import { linkTo } from '../link.ts';
+import PrintButton from '../parts/PrintButton.vue';
 import {
   findMember,
   listAlternates,

@@ -3,9 +3,9 @@
  * once, in the same browser. If it fails or has a warning, it remains an ordinary task, whose dialog explains why.
  */
 import { Refused } from '../../base/api.ts';
+import { readFromDevice, saveOnDevice } from '../../base/device-memory.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { api } from '../client.ts';
-import { readFromDevice, saveOnDevice } from '../device-memory.ts';
 import { listMakerWarnings, lockSetupIfReady, lockVoters, type Maker, type PollPath } from '../opening/locks.ts';
 import type { Task } from '../work.ts';
 import { readProgress, readTimeline } from './progress.ts';

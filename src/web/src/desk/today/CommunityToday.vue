@@ -5,7 +5,7 @@ import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { dayNamed } from '../calendar.ts';
 import { linkTo } from '../link.ts';
-import { mayOpen } from '../timeline/access.ts';
+import { mayOpen } from '../screens.ts';
 import { listPlanned } from '../timeline/dates.ts';
 import DatesCard from '../timeline/DatesCard.vue';
 import { rolesIn } from '../work.ts';

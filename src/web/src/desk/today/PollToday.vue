@@ -14,7 +14,7 @@ import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
 import { readResult } from '../result/result.ts';
-import { mayOpen } from '../timeline/access.ts';
+import { mayOpen } from '../screens.ts';
 import NextCard from '../timeline/NextCard.vue';
 import { isCounted, readProgress } from '../timeline/progress.ts';
 import TimelineStrip from '../timeline/TimelineStrip.vue';

@@ -12,6 +12,7 @@ import { bilingual, t } from '../../i18n/index.ts';
 import { formatEnglishMonth } from '../calendar.ts';
 import { api } from '../client.ts';
 import { saveSheet } from '../file.ts';
+import ListTable from '../parts/ListTable.vue';
 import FindForm from '../street/FindForm.vue';
 import { DESK_TEXTS } from '../words.ts';
 import { describeBytes, MIB, ORDERS, TEXTS, type Limit } from './words.ts';
@@ -83,51 +84,37 @@ const saveSpreadsheet = (): Promise<void> =>
     <p v-if="total.value" class="soft">{{ t(TEXTS.total(total.value.sent_in_month)) }}</p>
     <MoreRows :key="JSON.stringify([filters, revision])" :page="loadPage">
       <template #default="{ rows }">
-        <div class="scroll">
-          <table class="list">
-            <thead>
-              <tr>
-                <th scope="col">{{ t(TEXTS.community) }}</th>
-                <th
-                  v-for="name in [TEXTS.sentInMonth, TEXTS.sentToday, TEXTS.files]"
-                  :key="name.en"
-                  scope="col"
-                  class="number"
-                >
-                  {{ t(name) }}
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              <tr v-for="row in rows" :key="row.id">
-                <td lang="zh-CN">{{ row.name }}</td>
-                <td class="number">{{ count(row.sent_in_month) }}</td>
-                <td class="number">
-                  {{ count(row.sent_today) }} / {{ count(row.sms_per_day) }}
-                  <button
-                    type="button"
-                    class="small-button"
-                    :aria-label="t(TEXTS.changeMessages(row.name))"
-                    @click="editLimit(row, 'sms_per_estate')"
-                  >
-                    {{ t(TEXTS.change) }}
-                  </button>
-                </td>
-                <td class="number">
-                  {{ describeBytes(row.stored_bytes) }} / {{ describeBytes(row.quota_bytes) }}
-                  <button
-                    type="button"
-                    class="small-button"
-                    :aria-label="t(TEXTS.changeFiles(row.name))"
-                    @click="editLimit(row, 'estate_mib')"
-                  >
-                    {{ t(TEXTS.change) }}
-                  </button>
-                </td>
-              </tr>
-            </tbody>
-          </table>
-        </div>
+        <ListTable
+          :headings="[TEXTS.community, TEXTS.sentInMonth, TEXTS.sentToday, TEXTS.files]"
+          :numbers="[TEXTS.sentInMonth, TEXTS.sentToday, TEXTS.files]"
+        >
+          <tr v-for="row in rows" :key="row.id">
+            <td lang="zh-CN">{{ row.name }}</td>
+            <td class="number">{{ count(row.sent_in_month) }}</td>
+            <td class="number">
+              {{ count(row.sent_today) }} / {{ count(row.sms_per_day) }}
+              <button
+                type="button"
+                class="small-button"
+                :aria-label="t(TEXTS.changeMessages(row.name))"
+                @click="editLimit(row, 'sms_per_estate')"
+              >
+                {{ t(TEXTS.change) }}
+              </button>
+            </td>
+            <td class="number">
+              {{ describeBytes(row.stored_bytes) }} / {{ describeBytes(row.quota_bytes) }}
+              <button
+                type="button"
+                class="small-button"
+                :aria-label="t(TEXTS.changeFiles(row.name))"
+                @click="editLimit(row, 'estate_mib')"
+              >
+                {{ t(TEXTS.change) }}
+              </button>
+            </td>
+          </tr>
+        </ListTable>
       </template>
       <template #none><p class="empty">{{ t(TEXTS.noCommunity) }}</p></template>
     </MoreRows>

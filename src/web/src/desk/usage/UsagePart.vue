@@ -6,6 +6,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { useQuery } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
+import ListTable from '../parts/ListTable.vue';
 import CommunityUsage from './CommunityUsage.vue';
 import LimitDialog from './LimitDialog.vue';
 import { describeBytes, LIMITS, MIB, SHARES, TEXTS, type Limit, type LimitName } from './words.ts';
@@ -67,24 +68,17 @@ function reload(): void {
       </section>
       <section class="card">
         <header><h2>{{ t(TEXTS.today) }}</h2></header>
-        <div class="scroll" role="region" tabindex="0" :aria-label="t(TEXTS.today)">
-          <table class="list">
-            <thead>
-              <tr>
-                <th scope="col">{{ t(TEXTS.purpose) }}</th>
-                <th scope="col" class="number">{{ t(TEXTS.sent) }}</th>
-                <th scope="col" class="number">{{ t(TEXTS.limit) }}</th>
-              </tr>
-            </thead>
-            <tbody>
-              <tr v-for="{ share, sent, limit } in value.today" :key="share">
-                <td>{{ t(SHARES[share]) }}</td>
-                <td class="number">{{ count(sent) }}</td>
-                <td class="number">{{ limit === undefined ? t(TEXTS.noLimit) : count(limit) }}</td>
-              </tr>
-            </tbody>
-          </table>
-        </div>
+        <ListTable
+          :headings="[TEXTS.purpose, TEXTS.sent, TEXTS.limit]"
+          :numbers="[TEXTS.sent, TEXTS.limit]"
+          :label="TEXTS.today"
+        >
+          <tr v-for="{ share, sent, limit } in value.today" :key="share">
+            <td>{{ t(SHARES[share]) }}</td>
+            <td class="number">{{ count(sent) }}</td>
+            <td class="number">{{ limit === undefined ? t(TEXTS.noLimit) : count(limit) }}</td>
+          </tr>
+        </ListTable>
       </section>
     </div>
     <CommunityUsage :current-month="value.month" :revision="revision" @change="editedLimit = $event" />

@@ -10,8 +10,9 @@ import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import { tell } from '../told.ts';
-import { DESK_TEXTS, labelled, nameStair } from '../words.ts';
+import { labelled, nameStair } from '../words.ts';
 import type { OpenStair } from './gap.ts';
 import { TEXTS } from './words.ts';
 
@@ -53,10 +54,7 @@ const remind = (): Promise<void> =>
       </div>
       <p>{{ t(TEXTS.remindNote) }}</p>
       <FormProblem :problem="problem" />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.remindNow) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.remindNow)" :disabled="sending" @cancel="$emit('close')" />
     </form>
   </DialogFrame>
 </template>

@@ -7,7 +7,6 @@ export const W = {
   noPhoto: said('没有照片', 'no photo'),
   resume: said('简历', 'Résumé'),
   plans: said('当选后想做什么', 'Plans'),
-  details: said('看简历和想法', 'Résumé and plans'),
   order: said('为什么是这个顺序', 'How the order was decided'),
   strokes: said('按姓氏笔画排列：笔画少的在前，笔画相同的按起笔笔形。外文姓名一般按字母排在最后。', 'By the stroke count of their surnames, fewest first. Other names normally come last, alphabetically.'),
   undecided: said('这几位里，至少有一位按笔画定不了位置：', 'At least one of these names cannot be sorted by stroke count: '),

@@ -6,6 +6,7 @@ import { findLinkedNote, toLinkParameter } from '../../audit/note-link.ts';
 import { readSavedBallot } from '../../audit/saved-ballot.ts';
 import { nextTick, ref, shallowRef, useId } from 'vue';
 import type { Refused } from '../../base/api.ts';
+import { takeFiles } from '../../base/chosen-files.ts';
 import CodeField from '../../base/CodeField.vue';
 import { say } from '../../base/lang.ts';
 import { asRefused } from '../../base/asked.ts';
@@ -109,9 +110,7 @@ async function checkPicture(file: File): Promise<void> {
 
 const byReceipt = (): Promise<void> => run(() => checkGiven(findLinkedNote(text.value) ?? text.value));
 async function open(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  const [file] = input.files ?? [];
-  input.value = '';
+  const [file] = takeFiles(event);
   if (file?.type.startsWith('image/')) return run(() => checkPicture(file));
   if (!file || file.size > 2 ** 20) return;
   text.value = readSavedText(new Uint8Array(await new Response(file).arrayBuffer()));

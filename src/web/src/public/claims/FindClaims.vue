@@ -71,15 +71,7 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     :submit="submit"
   >
     <template #default="{ wrong }">
-      <TextField
-        v-model="fields.phone"
-        :label="t(TEXTS.findPhone)"
-        :most="20"
-        type="tel"
-        inputmode="tel"
-        autocomplete="tel"
-        :wrong="wrong['phone']"
-      />
+      <TextField v-model="fields.phone" :label="t(TEXTS.findPhone)" type="tel" :wrong="wrong['phone']" />
     </template>
     <template #after>
       <SavedReceipts :scope="community" @found="emit('found', $event)" />

@@ -39,15 +39,6 @@ export const W = {
   paper: said('文件', 'Document'),
 } satisfies Record<string, Said>;
 
-export const BASES: Readonly<Record<string, Said>> = {
-  certificate: said('不动产权证书（房产证）', 'title deed'),
-  contract: said('购房合同', 'contract of sale'),
-  judgment: said('法院判决或仲裁裁决', 'judgment or award'),
-  inheritance: said('继承（死亡证明、结婚证或户口本）', 'inheritance (death certificate and proof of kinship)'),
-  construction: said('合法建造', 'lawful construction'),
-  handover: said('已交房、还没办证', 'handed over, not yet registered'),
-};
-
 export const CLAIM_STATES: Readonly<Record<ClaimState, Said>> = {
   open: said('等待核对', 'awaiting review'),
   confirmed: said('已通过', 'accepted'),

@@ -3,6 +3,7 @@
 import { Hash } from 'lucide';
 import { ref, useId } from 'vue';
 import type { Annex } from '../../base/annex.ts';
+import { takeFiles } from '../../base/chosen-files.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { hex } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
@@ -38,9 +39,8 @@ async function findAnnex(file: File): Promise<Annex | undefined> {
   return annexes.find((annex) => annex.sha256 === sha256);
 }
 
-async function check(input: HTMLInputElement): Promise<void> {
-  const [file] = input.files ?? [];
-  input.value = '';
+async function check(event: Event): Promise<void> {
+  const [file] = takeFiles(event);
   if (!file) return;
 
   verdict.value = await findAnnex(file).then(
@@ -58,7 +58,7 @@ async function check(input: HTMLInputElement): Promise<void> {
       <span lang="zh-CN">{{ annex.title }}</span> <code class="digest">{{ annex.sha256 }}</code>
     </p>
     <p class="picks">
-      <input :id="id" class="unseen" type="file" @change="check($event.target as HTMLInputElement)" />
+      <input :id="id" class="unseen" type="file" @change="check($event)" />
       <label :for="id" class="button">{{ t(TEXTS.pick) }}</label>
     </p>
     <div role="status">

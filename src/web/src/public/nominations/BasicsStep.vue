@@ -2,6 +2,7 @@
 /** Asks for the nominee's sex, date of birth, political status and education. */
 import { computed, useId } from 'vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import { STEP_TEXTS } from '../steps/words.ts';
@@ -18,9 +19,6 @@ const BIRTH_PARTS = [
 ] as const;
 
 const errorId = useId();
-const sexes = computed(() =>
-  (['male', 'female'] as const).map((value) => ({ value, name: t(NOMINATION_TEXTS[value]) })),
-);
 const birthError = computed(() => wrong['birth'] ?? wrong['birth/year'] ?? wrong['birth/month']);
 </script>
 
@@ -29,7 +27,7 @@ const birthError = computed(() => wrong['birth'] ?? wrong['birth/year'] ?? wrong
     v-model="answers.sex"
     class="either"
     :label="t(NOMINATION_TEXTS.sex)"
-    :choices="sexes"
+    :choices="toChoices({ male: NOMINATION_TEXTS.male, female: NOMINATION_TEXTS.female })"
     :wrong="wrong['sex']"
   />
   <fieldset class="field birth" :class="{ wrong: birthError }">

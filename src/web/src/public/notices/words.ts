@@ -11,7 +11,6 @@ export const W = {
   since: said('所有位置都贴出，始于', 'Posted at all locations on'),
   missing: said('这些位置还没有张贴的照片：', 'Locations with no photo yet: '),
   interrupted: said('这些位置曾经不见或被取下：', 'Locations where the notice went missing: '),
-  places: said('应当张贴的位置', 'Required locations'),
   time: said('时间', 'Time'),
   corrects: said('看被更正的公告', 'See the notice that this one corrects'),
   corrected: said('这份公告后来有更正', 'It was corrected later'),

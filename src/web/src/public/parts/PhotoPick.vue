@@ -3,6 +3,7 @@
 import { Camera, Image } from 'lucide';
 import { useId } from 'vue';
 import { said } from '../../audit/said.ts';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 
@@ -25,11 +26,8 @@ const W = {
   busy: said('正在上传…', 'Uploading…'),
 };
 function pick(event: Event): void {
-  const input = event.target as HTMLInputElement;
-  const [file] = input.files ?? [];
+  const [file] = takeFiles(event);
   if (file) emit('picked', file);
-  // The same file may be picked again.
-  input.value = '';
 }
 </script>
 

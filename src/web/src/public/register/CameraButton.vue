@@ -2,10 +2,11 @@
 /** Takes the ID photo. The demo draws a sample instead, because nothing in it is private. */
 import { Camera } from 'lucide';
 import { useId } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { service } from '../../base/service.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { drawSample, takeFile } from './photo.ts';
+import { drawSample } from './photo.ts';
 import type { Registration } from './registry.ts';
 
 const { registration, isMain } = defineProps<{
@@ -24,7 +25,7 @@ const style = isMain ? 'button main' : 'quiet';
 const useSample = async (): Promise<void> => emit('taken', await drawSample(registration));
 
 function pick(event: Event): void {
-  const file = takeFile(event);
+  const [file] = takeFiles(event);
   if (file) emit('taken', file);
 }
 </script>

@@ -3,6 +3,7 @@
 import { Check, Plus } from 'lucide';
 import { computed, useId } from 'vue';
 import { fetchJson } from '../../base/api.ts';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import { withKey } from '../../base/identity/registrations.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -12,7 +13,6 @@ import { service } from '../../base/service.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { attachFile, MAX_FILES, toClaimRoute } from '../claims/claims.ts';
 import { useFileChoice } from '../parts/file-choice.ts';
-import { takeFile } from './photo.ts';
 import { refresh, type Registration, type Registry } from './registry.ts';
 
 const { registry, registration } = defineProps<{
@@ -48,7 +48,7 @@ const change = (request: () => Promise<unknown>): Promise<void> =>
   });
 
 async function add(event: Event): Promise<void> {
-  const picked = takeFile(event);
+  const [picked] = takeFiles(event);
   if (!picked) return;
 
   isBusy.value = true;

@@ -32,10 +32,7 @@ const phone = defineModel<string>('phone', { required: true });
     v-model="phone"
     :label="t(STEP_TEXTS.phone)"
     :remark="t(phoneRemark)"
-    :most="20"
     type="tel"
-    inputmode="tel"
-    autocomplete="tel"
     optional
     :wrong="wrong['phone']"
   />

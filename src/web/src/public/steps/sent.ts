@@ -3,7 +3,9 @@
  * form also outlasts the tab.
  */
 import { computed, reactive, type WritableComputedRef } from 'vue';
+import { readFromDevice, saveOnDevice } from '../../base/device-memory.ts';
 import { DRAFT_LIFE_MS, keepDraft } from '../../base/draft.ts';
+import { parseStored } from '../../base/memory.ts';
 import { deletePhoto } from '../../base/photo-store.ts';
 import type { Kept } from '../parts/kept.ts';
 import { listReceipts } from '../parts/receipts.ts';
@@ -44,26 +46,13 @@ const UNFINISHED_LIFE_MS = 7 * DRAFT_LIFE_MS;
 const toUnfinishedKey = (part: string): string => `yepiao.unsent.${location.pathname}.${part}`;
 
 function loadUnfinished(part: string): Partial<SentForm> {
-  try {
-    const form = JSON.parse(localStorage.getItem(toUnfinishedKey(part)) ?? '{}') as Partial<SentForm>;
-    // A photo's ID starts with its time.
-    const age = Date.now() - Number.parseInt(form.unsentPhotos ?? '', 10);
-    if (age < UNFINISHED_LIFE_MS) return { ...form, isCountInDoubt: true };
+  const form = parseStored<Partial<SentForm>>(readFromDevice(toUnfinishedKey(part)));
+  // A photo's ID starts with its time.
+  const age = Date.now() - Number.parseInt(form?.unsentPhotos ?? '', 10);
+  if (age < UNFINISHED_LIFE_MS) return { ...form, isCountInDoubt: true };
 
-    localStorage.removeItem(toUnfinishedKey(part));
-    return {};
-  } catch {
-    return {};
-  }
-}
-
-function saveUnfinished(part: string, form: SentForm | undefined): void {
-  try {
-    if (form?.unsentPhotos) localStorage.setItem(toUnfinishedKey(part), JSON.stringify(form));
-    else localStorage.removeItem(toUnfinishedKey(part));
-  } catch {
-    // The form's status page still lists the photos that have arrived.
-  }
+  saveOnDevice(toUnfinishedKey(part), undefined);
+  return {};
 }
 
 export function useSent(part: string): WritableComputedRef<SentForm | undefined> {
@@ -75,7 +64,7 @@ export function useSent(part: string): WritableComputedRef<SentForm | undefined>
     get: () => (sent.number ? { ...sent } : undefined),
     set(form) {
       Object.assign(sent, form ?? toSentForm('', '', [], false));
-      saveUnfinished(part, form);
+      saveOnDevice(toUnfinishedKey(part), form?.unsentPhotos ? JSON.stringify(form) : undefined);
     },
   });
 }

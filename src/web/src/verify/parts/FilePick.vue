@@ -2,6 +2,7 @@
 /** A button that opens files, and a place to drop them on. Usable by keyboard and screen reader: the input itself is the button. */
 import { ref, useId } from 'vue';
 import type { Said } from '../../audit/said.ts';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { say } from '../../base/lang.ts';
 
 const { label, hint, main = false } = defineProps<{ label: Said; hint?: Said; main?: boolean }>();
@@ -11,10 +12,7 @@ const id = useId();
 const over = ref(false);
 
 function chosen(event: Event): void {
-  const input = event.target as HTMLInputElement;
-  const files = [...(input.files ?? [])];
-  // So that the same file can be chosen again.
-  input.value = '';
+  const files = takeFiles(event);
   if (files.length > 0) emit('files', files);
 }
 

@@ -9,7 +9,7 @@ import { t } from '../../../i18n/index.ts';
 import { api } from '../../client.ts';
 import CopyButton from '../../parts/CopyButton.vue';
 import DialogFrame from '../../parts/DialogFrame.vue';
-import { DESK_TEXTS } from '../../words.ts';
+import FormActions from '../../parts/FormActions.vue';
 import type { SecondFactor } from '../codes.ts';
 import CredentialFields from '../CredentialFields.vue';
 import './authenticator.css';
@@ -68,10 +68,7 @@ const add = (): Promise<void> =>
         :problem="problem"
         :code-error="wrong['code']"
       />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.confirm) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.confirm)" :disabled="sending" @cancel="$emit('close')" />
     </form>
   </DialogFrame>
 </template>

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+/** Downloads a printout and opens the print preview. */
+import { nextTick, shallowRef, useTemplateRef } from 'vue';
+import { useForm } from '../../base/form.ts';
+import { download } from '../client.ts';
+import SheetView from './SheetView.vue';
+
+const { path, before } = defineProps<{
+  path: string;
+  /** The button's label. */
+  name: string;
+  /** The printout's title, if it differs from the label. */
+  title?: string;
+  main?: boolean;
+  printsAtOnce?: boolean;
+  /** Runs first. If it fails, the printout is not fetched. */
+  before?: (() => Promise<unknown>) | undefined;
+}>();
+const emit = defineEmits<{ closed: [] }>();
+
+const button = useTemplateRef<HTMLElement>('button');
+const html = shallowRef<string>();
+const { sending, problem, send } = useForm();
+
+const show = (): Promise<void> =>
+  send(async () => {
+    await before?.();
+    html.value = await (await download(path)).text();
+  });
+
+async function close(): Promise<void> {
+  html.value = undefined;
+  // Wait for the preview to close, because a hidden button cannot receive focus.
+  await nextTick();
+  button.value?.focus();
+  emit('closed');
+}
+</script>
+
+<template>
+  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="show">
+    {{ name }}
+  </button>
+  <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
+  <SheetView v-if="html" :html="html" :name="title ?? name" :prints-at-once="printsAtOnce" @close="close" />
+</template>
