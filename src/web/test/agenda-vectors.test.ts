@@ -10,8 +10,9 @@ import type { BlankRule, Turnout } from '../src/audit/outcome/turnout.ts';
 import { writeWeight, type Weight } from '../src/audit/outcome/weight.ts';
 import { choiceReading } from '../src/audit/record/certificate.ts';
 import { questionsOf, readPackage } from '../src/audit/record/package.ts';
-import { shareAmong, type Address } from '../src/base/shares.ts';
+import type { Address } from '../src/base/shares.ts';
 import { utf8 } from '../src/crypto/bytes.ts';
+import { shareAmong } from './share-among.ts';
 import { vectorPath } from './support.ts';
 
 const readText = (name: string): string => readFileSync(vectorPath(name), 'utf8');

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { money } from '../src/base/money.ts';
-import { shareAmong, shares } from '../src/base/shares.ts';
+import { shares } from '../src/base/shares.ts';
+import { shareAmong } from './share-among.ts';
 
 const unit = (building: string, room: string, area = 5_810) => ({ address: { building, stair: '1', room }, area });
 

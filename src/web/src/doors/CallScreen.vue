@@ -33,11 +33,11 @@ const numbersForm = useForm();
 const showNumbers = (): Promise<void> =>
   numbersForm.send(async () => {
     const params = { path: { community: round.community, poll: round.poll, number: home.number } };
-    const answer = api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', {
+    const answer = await api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', {
       params,
       ...withTimeout(),
     });
-    phones.value = (await answer).phones;
+    phones.value = answer.phones;
   });
 
 const { applicant, problem, lookUp } = useApplicant(round.community);

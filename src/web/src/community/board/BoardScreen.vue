@@ -4,6 +4,7 @@ import { ref } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { KINDS, type BoardItem } from '../../base/board.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import { toQueryString, type Page } from '../../base/query.ts';
 import { bilingual, t } from '../../i18n/index.ts';
 import { path, type Community } from '../community.ts';
@@ -32,13 +33,10 @@ const TEXTS = {
   <template v-else>
     <h1 tabindex="-1">{{ t(TAB_NAMES.board) }}</h1>
     <BoardWatch shows-fingerprint>
-      <div class="field">
-        <label for="kind">{{ t(TEXTS.kind) }}</label>
-        <select id="kind" v-model="kind">
-          <option value="">{{ t(TEXTS.allKinds) }}</option>
-          <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ t(name) }}</option>
-        </select>
-      </div>
+      <SelectField v-model="kind" :label="t(TEXTS.kind)">
+        <option value="">{{ t(TEXTS.allKinds) }}</option>
+        <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ t(name) }}</option>
+      </SelectField>
       <MoreRows :key="kind" :page="loadPage">
         <template #default="{ rows }">
           <div class="card lines"><BoardLines :lines="rows" :community="community" /></div>

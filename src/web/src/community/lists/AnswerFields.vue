@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The form fields for answering a consultation's questions, or for commenting on a draft. */
-import { useId } from 'vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import { MAX_COMMENT_LENGTH, type ResponseInput } from './answers.ts';
@@ -11,7 +11,6 @@ import { describeMajority, paragraphLabel, TEXTS } from './words.ts';
 /** `hasHeading`: the screen's heading is the consultation's title, which is also the question of a recorded vote. */
 defineProps<{ list: NamedList; hasHeading?: boolean }>();
 const input = defineModel<ResponseInput>({ required: true });
-const id = useId();
 </script>
 
 <template>
@@ -28,16 +27,13 @@ const id = useId();
   />
   <p v-if="list.subject" class="hint">{{ t(describeMajority(list.subject)) }}</p>
   <template v-if="list.purpose === 'comments'">
-    <div class="field">
-      <label :for="id">{{ t(TEXTS.paragraph) }}</label>
-      <select :id="id" v-model="input.paragraph">
-        <option value="">{{ t(TEXTS.wholeDraft) }}</option>
-        <option v-for="(text, index) in list.paragraphs" :key="index" :value="String(index + 1)">
-          {{ t(paragraphLabel(index + 1)) }}
-          {{ [...text].slice(0, 12).join('') }}
-        </option>
-      </select>
-    </div>
+    <SelectField v-model="input.paragraph" :label="t(TEXTS.paragraph)">
+      <option value="">{{ t(TEXTS.wholeDraft) }}</option>
+      <option v-for="(text, index) in list.paragraphs" :key="index" :value="String(index + 1)">
+        {{ t(paragraphLabel(index + 1)) }}
+        {{ [...text].slice(0, 12).join('') }}
+      </option>
+    </SelectField>
     <p v-if="input.paragraph" class="card small" lang="zh-CN">{{ list.paragraphs?.[Number(input.paragraph) - 1] }}</p>
     <TextField v-model="input.text" :label="t(TEXTS.comment)" :lines="4" :most="MAX_COMMENT_LENGTH" />
   </template>

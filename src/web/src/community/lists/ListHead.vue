@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The header of every screen of a consultation. The slot contains the title. */
+import { PURPOSES } from '../../base/purposes.ts';
 import { t } from '../../i18n/index.ts';
-import { describeState, PURPOSES } from './headline.ts';
+import { describeState } from './headline.ts';
 import type { NamedList } from './list.ts';
 import './wording.css';
 import { TEXTS } from './words.ts';

@@ -2,13 +2,7 @@
 import { extentSaid } from '../../base/extent.ts';
 import { deadline, moment, short } from '../../base/figures.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import type { NamedList, Purpose } from './list.ts';
-
-export const PURPOSES: Readonly<Record<Purpose, Bilingual>> = {
-  opinion: bilingual('意见调查', 'Survey'),
-  comments: bilingual('草案意见', 'Comments on a draft'),
-  signed_vote: bilingual('记名表决', 'Recorded vote'),
-};
+import type { NamedList } from './list.ts';
 
 export function describeState({ state, takes_lines, opens_at, closes_at }: NamedList): Bilingual {
   if (state === 'cancelled') return bilingual('已取消', 'Cancelled');

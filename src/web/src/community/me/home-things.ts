@@ -1,4 +1,5 @@
 /** Converts an owner's data to rows for the votes, to-do and activity sections of My Home. */
+import { PURPOSES } from '../../base/purposes.ts';
 import { bilingual } from '../../i18n/text.ts';
 import { toCardRow as toClaimRow } from '../../public/claims/thing.ts';
 import { STANDINGS } from '../../public/nominations/words.ts';
@@ -6,7 +7,6 @@ import { linkTo } from '../../public/place.ts';
 import type { Community } from '../community.ts';
 import { describeOwnIssue, describeOwnObjection } from '../issues/own-things.ts';
 import { OWN } from '../issues/words.ts';
-import { PURPOSES } from '../lists/headline.ts';
 import { describeResponse, joinPhrases, type HomeList } from '../votes/list-things.ts';
 import { toPollRows } from '../votes/states.ts';
 import { toCardRow as toRequestRow } from '../ways/thing.ts';

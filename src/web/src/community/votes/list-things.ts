@@ -1,9 +1,10 @@
 /** Builds the row for a consultation, including the signed-in owner's response. */
 import { day, deadline, short } from '../../base/figures.ts';
+import { PURPOSES } from '../../base/purposes.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { linkTo } from '../../public/place.ts';
-import { describeAudience, describeState, PURPOSES } from '../lists/headline.ts';
+import { describeAudience, describeState } from '../lists/headline.ts';
 import type { NamedList } from '../lists/list.ts';
 import type { CardRow } from '../me/thing.ts';
 

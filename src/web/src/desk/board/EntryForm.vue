@@ -17,6 +17,7 @@ import { day } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { money } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { describeRelay } from '../../base/relay.ts';
 import { serviceNow } from '../../base/service.ts';
@@ -286,15 +287,12 @@ const post = (): Promise<void> =>
 
     <template v-if="fields.kind === 'fund'">
       <p v-if="defaults.works.length === 0" class="panel">{{ t(TEXTS.noRepairsYet) }}</p>
-      <div v-else class="field">
-        <label :for="`${id}-work`">{{ t(TEXTS.repair) }}</label>
-        <select :id="`${id}-work`" v-model="fields.work">
-          <option value="">{{ t(TEXTS.noRepair) }}</option>
-          <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)">
-            {{ candidate.poll_title }} · {{ candidate.name }} · {{ t(money(candidate.voted_sum)) }}
-          </option>
-        </select>
-      </div>
+      <SelectField v-else v-model="fields.work" :label="t(TEXTS.repair)">
+        <option value="">{{ t(TEXTS.noRepair) }}</option>
+        <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)">
+          {{ candidate.poll_title }} · {{ candidate.name }} · {{ t(money(candidate.voted_sum)) }}
+        </option>
+      </SelectField>
       <AmountField
         v-if="repair"
         v-model="fields.finalSum"

@@ -42,6 +42,7 @@ import { fetchSheets, listPapers, type Sheet } from './papers.ts';
 import PapersTable from './PapersTable.vue';
 import { describeDaysLeft, judgeFiling } from './verdict.ts';
 import { ATTACHED, TEXTS } from './words.ts';
+import '../term/verdict.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
@@ -174,9 +175,9 @@ async function onMinutesSaved(): Promise<void> {
       </button>
     </PageActions>
     <FormProblem :problem="problem" />
-    <section class="card filing-verdict">
+    <section class="card verdict-card filing-verdict">
       <span class="tile solid minor"><AppIcon :icon="FolderCheck" /></span>
-      <div class="grow" role="status">
+      <div class="verdict-words" role="status">
         <h2>{{ t(verdict.heading) }}</h2>
         <p>
           {{ t(mayEdit || isClosed ? verdict.advice : TEXTS.readOnlyNote) }}

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** Records how some homes' slips were delivered, and by whom. */
-import { computed, ref, useId } from 'vue';
+import { computed, ref } from 'vue';
 import { room } from '../../base/figures.ts';
+import SelectField from '../../base/parts/SelectField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import FormDialog from '../parts/FormDialog.vue';
@@ -23,7 +24,6 @@ const { context, homes, afterUndo } = defineProps<{
 }>();
 defineEmits<{ close: []; done: [] }>();
 
-const id = useId();
 const how = ref<Schema<'HandedHow'>>(homes.length > 1 ? 'letterbox' : 'in_person');
 const by = ref('');
 
@@ -61,13 +61,10 @@ async function record(): Promise<void> {
     @done="$emit('done')"
   >
     <MethodField v-model="how" />
-    <div v-if="colleagues.size > 0" class="field">
-      <label :for="id">{{ t(DELIVERY.by) }}</label>
-      <select :id="id" v-model="by">
-        <option value="">{{ t(DELIVERY.me) }}</option>
-        <option v-for="[ account, name ] in colleagues" :key="account" :value="account">{{ name }}</option>
-      </select>
-    </div>
+    <SelectField v-if="colleagues.size > 0" v-model="by" :label="t(DELIVERY.by)">
+      <option value="">{{ t(DELIVERY.me) }}</option>
+      <option v-for="[ account, name ] in colleagues" :key="account" :value="account">{{ name }}</option>
+    </SelectField>
     <p class="hint">{{ t(DELIVERY.endsChecks) }}</p>
   </FormDialog>
 </template>

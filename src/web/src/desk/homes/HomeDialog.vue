@@ -64,8 +64,8 @@ const phones = shallowRef<readonly string[]>();
 const showNumbers = (): Promise<void> =>
   send(async () => {
     const params = { path: { ...path, number: home.number } };
-    const answer = api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', { params });
-    phones.value = (await answer).phones;
+    const answer = await api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', { params });
+    phones.value = answer.phones;
   });
 if (isCalling) void showNumbers();
 

@@ -36,6 +36,7 @@ import QueuePart from './QueuePart.vue';
 import TakePart from './TakePart.vue';
 import WarningsPart from './WarningsPart.vue';
 import { TEXTS } from './words.ts';
+import '../term/verdict.css';
 
 const { community, import: id } = defineProps<{ community: string; import: string }>();
 const draft = useDraftImport({ community, import: id });
@@ -123,8 +124,8 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
         </span>
         <RouterLink class="button" :to="linkTo('roll/import', community)">{{ t(TEXTS.otherFile) }}</RouterLink>
       </PageActions>
-      <section v-if="causes.waiting > 0" class="card import-verdict" aria-labelledby="verdict">
-        <div class="grow">
+      <section v-if="causes.waiting > 0" class="card verdict-card import-verdict" aria-labelledby="verdict">
+        <div class="verdict-words">
           <h2 id="verdict">{{ t(hasUnknownColumns ? TEXTS.columnsFirst : describeWaiting(causes.waiting)) }}</h2>
           <p>{{ t(mayDecide ? TEXTS.answersSaved : TEXTS.groupAnswers) }}</p>
         </div>

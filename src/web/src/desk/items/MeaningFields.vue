@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** Asks what a question about the property company decides, or how a cost is divided. */
-import { computed, useId } from 'vue';
+import { computed } from 'vue';
 import { isShared } from '../../base/money.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import { bilingual, t } from '../../i18n/index.ts';
 import { COMPANY_DECISIONS, SHARE_BASES, type CompanyDecision, type ShareBasis } from './meaning.ts';
 
@@ -27,18 +28,18 @@ const { subject, wrong } = defineProps<{
 const decision = defineModel<CompanyDecision>('decision', { required: true });
 const basis = defineModel<ShareBasis>('basis', { required: true });
 
-const id = useId();
 const bases = computed(() => (['area', 'agreement'] as const).map((value) => ({ value, name: t(SHARE_BASES[value]) })));
 </script>
 
 <template>
-  <div v-if="subject === 'property_company'" class="field">
-    <label :for="id">{{ t(TEXTS.decision) }}</label>
-    <p :id="`${id}-hint`" class="hint">{{ t(TEXTS.decisionHint) }}</p>
-    <select :id="id" v-model="decision" :aria-describedby="`${id}-hint`">
-      <option v-for="(name, value) in COMPANY_DECISIONS" :key="value" :value="value">{{ t(name) }}</option>
-    </select>
-  </div>
+  <SelectField
+    v-if="subject === 'property_company'"
+    v-model="decision"
+    :label="t(TEXTS.decision)"
+    :hint="t(TEXTS.decisionHint)"
+  >
+    <option v-for="(name, value) in COMPANY_DECISIONS" :key="value" :value="value">{{ t(name) }}</option>
+  </SelectField>
   <template v-else-if="isShared(subject)">
     <ChoiceField
       v-model="basis"

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** Edits one question, including the number of seats if it is an election. */
-import { computed, useId } from 'vue';
+import { computed } from 'vue';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
@@ -39,7 +40,6 @@ const { number, wrong } = defineProps<{
   limits: CommitteeLimits;
 }>();
 const question = defineModel<Question>({ required: true });
-const id = useId();
 const subject = computed(() => SUBJECTS[question.value.subject]);
 
 const PROPOSAL_SUBJECTS = Object.keys(SUBJECTS).filter((key) => key !== COMMITTEE);
@@ -97,13 +97,10 @@ const lines = computed(() => {
       :wrong="wrong"
     />
     <div v-if="isElection" class="numbers">
-      <div class="field">
-        <label :for="`${id}-scope`">{{ t(TEXTS.scope) }}</label>
-        <select :id="`${id}-scope`" v-model="question.scope">
-          <option value="whole">{{ t(TEXTS.wholeCommittee) }}</option>
-          <option value="vacancies">{{ t(TEXTS.vacancies) }}</option>
-        </select>
-      </div>
+      <SelectField v-model="question.scope" :label="t(TEXTS.scope)">
+        <option value="whole">{{ t(TEXTS.wholeCommittee) }}</option>
+        <option value="vacancies">{{ t(TEXTS.vacancies) }}</option>
+      </SelectField>
       <SeatFields v-model="question" :limits="limits" :wrong="wrong" />
     </div>
     <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />

@@ -6,6 +6,7 @@ import { KNOWN, sourceSaid } from '../../base/known-rules.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { toChoices } from '../../base/parts/choices.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
@@ -139,13 +140,10 @@ const TEXTS = {
             :step="limits(name).step ?? 1"
           />
         </div>
-        <div v-if="'unit' in parts" class="field">
-          <label :for="`${id}-unit`">{{ t(TEXTS.unit) }}</label>
-          <select :id="`${id}-unit`" v-model="parts['unit']">
-            <option value="days">{{ t(TEXTS.days) }}</option>
-            <option value="working_days">{{ t(TEXTS.working) }}</option>
-          </select>
-        </div>
+        <SelectField v-if="'unit' in parts" v-model="parts['unit']" :label="t(TEXTS.unit)">
+          <option value="days">{{ t(TEXTS.days) }}</option>
+          <option value="working_days">{{ t(TEXTS.working) }}</option>
+        </SelectField>
         <label v-if="'elections' in parts" class="tick">
           <input v-model="parts['elections']" type="checkbox" />{{ t(TEXTS.elections) }}
         </label>

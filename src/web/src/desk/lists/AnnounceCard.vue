@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Helps the staff announce a list or its result: a post for WeChat, and printouts. */
 import { computed } from 'vue';
+import { PURPOSES } from '../../base/purposes.ts';
 import { chineseOnly, t } from '../../i18n/index.ts';
 import type { Post } from '../parts/group-post.ts';
 import GroupPost from '../parts/GroupPost.vue';
@@ -8,7 +9,7 @@ import PrintButton from '../parts/PrintButton.vue';
 import { usePlace } from '../work.ts';
 import type { ListPath, NamedList } from './list.ts';
 import { toSheetPath } from './list.ts';
-import { periodLabel, PURPOSES, scopeLabel, TEXTS } from './words.ts';
+import { periodLabel, scopeLabel, TEXTS } from './words.ts';
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; isNextStep?: boolean }>();
 const { community } = usePlace();

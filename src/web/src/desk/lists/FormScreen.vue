@@ -8,6 +8,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { PURPOSES } from '../../base/purposes.ts';
 import { useQuery } from '../../base/query.ts';
 import { describeMajority } from '../../community/lists/words.ts';
 import { t } from '../../i18n/index.ts';
@@ -36,7 +37,7 @@ import {
 } from './form.ts';
 import { readList } from './list.ts';
 import TemplateButtons from './TemplateButtons.vue';
-import { PURPOSES, SCOPE_TEXTS, TEXTS } from './words.ts';
+import { SCOPE_TEXTS, TEXTS } from './words.ts';
 
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
 const MAX_QUESTIONS = 10;

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /** Shows one row per consultation. */
+import { PURPOSES } from '../../base/purposes.ts';
 import { t } from '../../i18n/index.ts';
 import { linkTo } from '../link.ts';
 import type { NamedList } from './list.ts';
-import { periodLabel, PURPOSES, scopeLabel, stateLabel } from './words.ts';
+import { periodLabel, scopeLabel, stateLabel } from './words.ts';
 
 defineProps<{ community: string; lists: readonly NamedList[] }>();
 </script>

@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { PURPOSES } from '../../base/purposes.ts';
 import { useQuery } from '../../base/query.ts';
 import DisclosurePart from '../../community/lists/DisclosurePart.vue';
 import { t } from '../../i18n/index.ts';
@@ -21,7 +22,7 @@ import ResultCard from './ResultCard.vue';
 import RunningPart from './RunningPart.vue';
 import AnnounceCard from './AnnounceCard.vue';
 import VoteParts from './VoteParts.vue';
-import { periodLabel, PURPOSES, scopeLabel, stateLabel, TEXTS } from './words.ts';
+import { periodLabel, scopeLabel, stateLabel, TEXTS } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };

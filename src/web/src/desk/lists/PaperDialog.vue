@@ -4,6 +4,7 @@ import { computed, nextTick, onBeforeUnmount, reactive, ref, shallowRef, useId, 
 import { randomKey, useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { asRefused } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
@@ -249,16 +250,13 @@ function close(): void {
           :extra-choices="extraChoices"
         />
         <p v-if="wrong['answers']" class="complaint">✗ {{ wrong['answers'] }}</p>
-        <div v-if="list.purpose === 'comments'" class="field">
-          <label :for="`${id}-paragraph`">{{ t(TEXTS.chooseParagraph) }}</label>
-          <select :id="`${id}-paragraph`" v-model="fields.paragraph">
-            <option :value="0">{{ t(TEXTS.paragraph(undefined)) }}</option>
-            <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1">
-              {{ t(TEXTS.paragraph(index + 1)) }}
-              {{ [...text].slice(0, 20).join('') }}
-            </option>
-          </select>
-        </div>
+        <SelectField v-if="list.purpose === 'comments'" v-model="fields.paragraph" :label="t(TEXTS.chooseParagraph)">
+          <option :value="0">{{ t(TEXTS.paragraph(undefined)) }}</option>
+          <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1">
+            {{ t(TEXTS.paragraph(index + 1)) }}
+            {{ [...text].slice(0, 20).join('') }}
+          </option>
+        </SelectField>
         <TextField
           v-model="fields.comment"
           :label="t(TEXTS.comment)"

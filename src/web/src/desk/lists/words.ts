@@ -5,13 +5,6 @@ import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { day, deadline, moment } from '../calendar.ts';
 import type { Household, NamedList, RecordedResponse } from './list.ts';
 
-export const PURPOSES: Readonly<Record<NamedList['purpose'], Bilingual>> = {
-  opinion: bilingual('意见调查', 'Survey'),
-  comments: bilingual('草案意见', 'Comments on a draft'),
-  petition: bilingual('联名', 'Petition'),
-  signed_vote: bilingual('记名表决', 'Recorded vote'),
-};
-
 const STATES: Readonly<Record<NamedList['state'], Bilingual>> = {
   draft: bilingual('还没有发布', 'not published'),
   published: bilingual('公示中', 'in notice period'),

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Chooses who convenes the meeting. */
-import { useId } from 'vue';
 import { CONVENERS, type Convener } from '../../base/conveners.ts';
+import SelectField from '../../base/parts/SelectField.vue';
 import { t } from '../../i18n/index.ts';
 import { TEXTS } from './words.ts';
 
@@ -10,15 +10,10 @@ defineProps<{
   label?: string;
 }>();
 const convener = defineModel<Convener>({ required: true });
-const id = useId();
 </script>
 
 <template>
-  <div class="field">
-    <label :for="id">{{ label ?? t(TEXTS.convener) }}</label>
-    <p v-if="!label" :id="`${id}-hint`" class="hint">{{ t(TEXTS.convenerHint) }}</p>
-    <select :id="id" v-model="convener" :aria-describedby="label ? undefined : `${id}-hint`">
-      <option v-for="(name, value) in CONVENERS" :key="value" :value="value">{{ t(name) }}</option>
-    </select>
-  </div>
+  <SelectField v-model="convener" :label="label ?? t(TEXTS.convener)" :hint="label ? undefined : t(TEXTS.convenerHint)">
+    <option v-for="(name, value) in CONVENERS" :key="value" :value="value">{{ t(name) }}</option>
+  </SelectField>
 </template>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** Prints all slips, those of one stairwell, or those of a few homes in it. */
-import { computed, ref, shallowRef, useId, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { remember, remembered } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { isSameStair } from '../../doors/stairs.ts';
@@ -23,7 +24,6 @@ type Stair = Schema<'SlipsOfStair'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const emit = defineEmits<{ close: [] }>();
-const id = useId();
 const params = { path: { community, poll } };
 
 const slipsQuery = useQuery(async () => {
@@ -119,13 +119,10 @@ function print(): Promise<void> {
           {{ t(SLIP_TEXTS.contact) }}
           <RouterLink :to="linkTo('items', community, poll)">{{ t(SLIP_TEXTS.fill) }}</RouterLink>
         </p>
-        <div class="field">
-          <label :for="id">{{ t(SLIP_TEXTS.which) }}</label>
-          <select :id="id" v-model="chosenName">
-            <option value="">{{ t(SLIP_TEXTS.all) }}</option>
-            <option v-for="stair in stairs" :key="nameOf(stair)" :value="nameOf(stair)">{{ labelStair(stair) }}</option>
-          </select>
-        </div>
+        <SelectField v-model="chosenName" :label="t(SLIP_TEXTS.which)">
+          <option value="">{{ t(SLIP_TEXTS.all) }}</option>
+          <option v-for="stair in stairs" :key="nameOf(stair)" :value="nameOf(stair)">{{ labelStair(stair) }}</option>
+        </SelectField>
         <FoldPart v-if="undeliveredHomes.value?.length && !undeliveredHomes.waiting" :title="t(SLIP_TEXTS.flats)">
           <label v-for="home in undeliveredHomes.value" :key="home.number" class="choice">
             <input v-model="chosenNumbers" type="checkbox" :value="home.number" />

@@ -5,7 +5,7 @@ import { useForm } from '../../base/form.ts';
 import { download } from '../client.ts';
 import SheetView from './SheetView.vue';
 
-const { path, before } = defineProps<{
+const { path } = defineProps<{
   path: string;
   /** The button's label. */
   name: string;
@@ -13,10 +13,7 @@ const { path, before } = defineProps<{
   title?: string;
   main?: boolean;
   printsAtOnce?: boolean;
-  /** Runs first. If it fails, the printout is not fetched. */
-  before?: (() => Promise<unknown>) | undefined;
 }>();
-const emit = defineEmits<{ closed: [] }>();
 
 const button = useTemplateRef<HTMLElement>('button');
 const html = shallowRef<string>();
@@ -24,7 +21,6 @@ const { sending, problem, send } = useForm();
 
 const show = (): Promise<void> =>
   send(async () => {
-    await before?.();
     html.value = await (await download(path)).text();
   });
 
@@ -33,7 +29,6 @@ async function close(): Promise<void> {
   // Wait for the preview to close, because a hidden button cannot receive focus.
   await nextTick();
   button.value?.focus();
-  emit('closed');
 }
 </script>
 

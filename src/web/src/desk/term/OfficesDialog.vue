@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Sets who is director and deputy, and the dates of the term. */
-import { reactive, useId, watch } from 'vue';
+import { reactive, watch } from 'vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import { t } from '../../i18n/index.ts';
 import { api } from '../client.ts';
 import DayField from './DayField.vue';
@@ -20,7 +21,6 @@ const fields = reactive({
   director: listOfficeHolders('director')[0] ?? '',
   deputies: listOfficeHolders('deputy'),
 });
-const id = useId();
 watch(
   () => fields.director,
   (director) => (fields.deputies = fields.deputies.filter((deputy) => deputy !== director)),
@@ -41,12 +41,9 @@ const submit = (): Promise<unknown> =>
     :button="t(TEXTS.saveAndPost)"
     :submit="submit"
   >
-    <div class="field">
-      <label :for="id">{{ t(TEXTS.director) }}</label>
-      <select :id="id" v-model="fields.director" required>
-        <option v-for="member in sittingMembers" :key="member.id" :value="member.id">{{ member.name }}</option>
-      </select>
-    </div>
+    <SelectField v-model="fields.director" :label="t(TEXTS.director)" required>
+      <option v-for="member in sittingMembers" :key="member.id" :value="member.id">{{ member.name }}</option>
+    </SelectField>
     <fieldset class="field">
       <legend>{{ t(TEXTS.deputies) }}</legend>
       <label v-for="member in sittingMembers" :key="member.id" class="tick">

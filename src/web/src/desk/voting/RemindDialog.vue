@@ -4,6 +4,7 @@ import { MessageSquareText } from 'lucide';
 import { ref } from 'vue';
 import { people } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
+import SelectField from '../../base/parts/SelectField.vue';
 import { sendsNotices } from '../../base/service.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { t } from '../../i18n/index.ts';
@@ -44,14 +45,11 @@ const remind = (): Promise<void> =>
   <DialogFrame :heading="t(TEXTS.remind)" :icon="MessageSquareText" @close="$emit('close')">
     <CodesOnlyNote :instead="TEXTS.remindInstead" />
     <form v-if="sendsNotices()" @submit.prevent="remind">
-      <div class="field">
-        <label for="remind-stair">{{ t(TEXTS.whichStair) }}</label>
-        <select id="remind-stair" v-model="selectedIndex">
-          <option v-for="(stair, index) in stairs" :key="index" :value="index">
-            {{ t(labelled(nameStair(stair), TEXTS.notVoted(people(stair.open.people)))) }}
-          </option>
-        </select>
-      </div>
+      <SelectField v-model="selectedIndex" :label="t(TEXTS.whichStair)">
+        <option v-for="(stair, index) in stairs" :key="index" :value="index">
+          {{ t(labelled(nameStair(stair), TEXTS.notVoted(people(stair.open.people)))) }}
+        </option>
+      </SelectField>
       <p>{{ t(TEXTS.remindNote) }}</p>
       <FormProblem :problem="problem" />
       <FormActions :label="t(TEXTS.remindNow)" :disabled="sending" @cancel="$emit('close')" />

@@ -10,6 +10,7 @@ import { LOAD_AGAIN } from '../../audit/report.ts';
 import { shown } from '../../audit/said.ts';
 import { extentSaid } from '../../base/extent.ts';
 import { moment } from '../../base/figures.ts';
+import { PURPOSES } from '../../base/purposes.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
 import { VERDICTS } from '../../public/result/verdict.ts';
 import {
@@ -27,13 +28,6 @@ import { W as VERIFY_TEXTS } from '../words.ts';
 import type { AuditedEvidence } from '../work/messages.ts';
 import { listOtherVerdicts, listWarnings } from './warnings.ts';
 import { describeFault, describeSavedCopy, EVIDENCE_TEXTS, findTone, OUTCOMES } from './words.ts';
-
-const PURPOSES: Readonly<Record<Opening['purpose'], Bilingual>> = {
-  opinion: bilingual('意见调查', 'Survey'),
-  comments: bilingual('草案意见', 'Comments on a draft'),
-  petition: bilingual('联名', 'Petition'),
-  signed_vote: bilingual('记名表决', 'Recorded vote'),
-};
 
 const NOT_A_VOTE = bilingual(
   '比例按被征求意见的业主算。这不是表决，不产生决定。',

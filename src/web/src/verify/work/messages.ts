@@ -3,6 +3,7 @@ import type { ArchiveReport } from '../../audit/archive/report.ts';
 import type { Checked } from '../../audit/checker.ts';
 import type { EvidenceReport } from '../../audit/evidence/audit.ts';
 import type { UnpackedFile } from '../../audit/input.ts';
+import type { Held as HeldNote } from '../../audit/record/kept.ts';
 import type { RecordReport } from '../../audit/record/report.ts';
 import type { Revealed } from '../../audit/reveal.ts';
 import type { Said } from '../../audit/said.ts';
@@ -79,20 +80,12 @@ export type Opened =
 export type Audited = Exclude<Opened, { kind: 'neither' | 'evidence' }>;
 
 /** Something held against a record. */
-export interface Held {
-  readonly what: 'receipt' | 'head' | 'older' | 'extract' | 'stamp';
-  readonly holds: boolean;
-  readonly said: Said;
-  /** Of a head that is newer than the record: where the service, without its host, shows the entries that are needed. */
-  readonly needs?: string;
-  /** Of a head: the log says itself that it lost these entries, or that the poll was cancelled after the record was made. */
-  readonly since?: 'lost' | 'cancelled';
+export interface Held extends Omit<HeldNote, 'what'> {
+  readonly what: HeldNote['what'] | 'older' | 'extract' | 'stamp';
   /** It names another poll, so it was not compared. */
   readonly isOtherPoll?: true;
   /** Of a time stamp: what checks its signature. */
   readonly command?: string;
-  /** It has not even the form of a note, which says nothing about the record. */
-  readonly unreadable?: true;
 }
 
 /** The parts of a record's report that later log entries can change. */
