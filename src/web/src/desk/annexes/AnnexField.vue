@@ -126,7 +126,7 @@ const findError = (index: number): string | undefined =>
       <!-- There is no `accept` filter, so that users who pick a Word file are told how to convert it. -->
       <label class="small-button file">
         {{ '+' }}
-        {{ t(TEXTS.add) }}<input ref="picker" type="file" multiple @click="sending && $event.preventDefault()" @change="attach($event)" />
+        {{ t(TEXTS.add) }}<input ref="picker" type="file" multiple @click="sending && $event.preventDefault()" @change="attach" />
       </label>
       <small class="soft" role="status">
         {{ ' ' }}{{ t(sending ? TEXTS.sending : TEXTS.kinds) }}

@@ -50,7 +50,7 @@ const issuer = useQuery(async () => {
 
 const { sending, problem, send } = useForm();
 const sheet = shallowRef<{ readonly html: string; readonly name: Bilingual }>();
-const showSheet = (name: Bilingual, load: () => Promise<{ data?: string }>): Promise<void> =>
+const showSheet = (name: Bilingual, load: () => Promise<string>): Promise<void> =>
   send(async () => {
     sheet.value = { html: await load(), name };
   });

@@ -63,7 +63,7 @@ const uploadPoints = (event: Event): Promise<void> =>
     <li>
       {{ t(TEXTS.export3) }}
       <label class="small-button file">
-        <input type="file" accept=".json" :disabled="sending" @change="uploadPoints($event)" />{{ t(TEXTS.import) }}
+        <input type="file" accept=".json" :disabled="sending" @change="uploadPoints" />{{ t(TEXTS.import) }}
       </label>
     </li>
   </ol>

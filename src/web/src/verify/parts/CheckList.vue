@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Checks with what each means and what was found. */
 import { isWrong, type Ran } from '../../audit/report.ts';
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import type { Words } from '../../audit/check-words.ts';
 import type { CheckGroup, Finding } from '../checks.ts';
 import { DEMAND, SIGNS, STATUS, W } from '../words.ts';
 
-const { checks, words } = defineProps<{ checks: CheckGroup['checks']; words: CheckGroup['words'] }>();
+const { checks, words } = defineProps<{ title?: Said; checks: CheckGroup['checks']; words: CheckGroup['words'] }>();
 
 const meaning = (ran: Ran<string, Finding>): string =>
   (isWrong(ran) ? say(DEMAND) : '') + say((words[ran.check] as Words).meaning);
@@ -22,6 +22,7 @@ function place({ file, offset, height, said: what }: Finding): string {
 </script>
 
 <template>
+  <h3 v-if="title">{{ say(title) }}</h3>
   <ul class="checks">
     <li v-for="ran in checks" :key="ran.check" :class="ran.status">
       <span class="status"><span aria-hidden="true">{{ SIGNS[ran.status] }}</span> {{ say(STATUS[ran.status]) }}</span>
