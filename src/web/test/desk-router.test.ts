@@ -14,9 +14,9 @@ it('opens a nested screen with its parameters and filter, and redirects unknown 
   const { router } = await import('../src/desk/router.ts');
   await router.push('/c/c1/lists/l1?show=silent');
   expect(router.currentRoute.value).toMatchObject({
-    params: { community: 'c1', list: 'l1' },
+    params: { community: 'c1', id: 'l1' },
     query: { show: 'silent' },
-    meta: { screen: { path: 'lists/:list' } },
+    meta: { screen: { path: 'lists/:id' } },
   });
   await router.push('/c/c1/lists/l1/nothing');
   expect(router.currentRoute.value.path).toBe('/');
