@@ -6,7 +6,6 @@ import type { Page } from '@playwright/test';
 import type { App } from 'vue';
 import type { Router } from 'vue-router';
 import { DAY } from '../../src/desk/local-time.ts';
-import type { Screen } from '../../src/desk/screen.ts';
 import { sitDown } from './desk.ts';
 import { expect, test } from './fixtures.ts';
 import { Program, type Json, type Person } from './program.ts';
@@ -124,7 +123,11 @@ const listRoutes = (page: Page): Promise<string[]> =>
     const router: Router = root.__vue_app__.config.globalProperties.$router;
 
     // Redirects have no screen of their own.
-    return router.getRoutes().filter(({ redirect }) => !redirect).map(({ path }) => path).sort();
+    return router
+      .getRoutes()
+      .filter(({ redirect }) => !redirect)
+      .map(({ path }) => path)
+      .sort();
   });
 
 const toAddress = (route: string): string =>

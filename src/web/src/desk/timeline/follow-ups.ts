@@ -20,7 +20,7 @@ const REVIEWS_STARTED = bilingual(
 const SETUP_LOCKED = bilingual('钥匙做好了，已经全部锁定。', 'The keys are ready, and the setup is now locked.');
 
 const toKey = (poll: string): string => `yepiao.desk.follow-up.${poll}`;
-const plan = (poll: string, followUp: FollowUp | undefined): void => saveOnDevice(toKey(poll), followUp);
+const plan = (poll: string, followUp: FollowUp | undefined): void => void saveOnDevice(toKey(poll), followUp);
 
 function leaveAsTask(reason: unknown): false {
   if (reason instanceof Refused) return false;

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Shows a card for each poll, consultation and committee meeting in progress. */
 import ShareMeter from '../../base/parts/ShareMeter.vue';
+import { PURPOSES } from '../../base/purposes.ts';
 import type { Schema } from '../../base/query.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { linkTo } from '../link.ts';
-import { PURPOSES } from '../lists/words.ts';
 import { listStaffSides } from '../voting/estimate.ts';
 import { listed } from '../words.ts';
 

@@ -41,7 +41,7 @@ function hint(field: keyof Statement): string {
       :label="t(words.contact)"
       :hint="hint('contact')"
       :most="100"
-      v-bind="isOwn ? { type: 'tel', inputmode: 'tel', autocomplete: 'tel' } : {}"
+      :type="isOwn ? 'tel' : 'text'"
       :wrong="wrong['contact']"
     />
     <template v-else>
