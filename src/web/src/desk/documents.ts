@@ -1,5 +1,5 @@
 /** Uploads scans and photos to a poll's document folders. */
-import { api, read } from './client.ts';
+import { api, fileBody } from './client.ts';
 
 /** The file types that the server accepts, for a file input's `accept` attribute. */
 export const SCANS = 'image/jpeg,image/png,image/webp,application/pdf';
@@ -10,24 +10,15 @@ interface FolderPath {
   readonly folder: string;
 }
 
-/** Returns the files of an input and empties it, so that the same files can be chosen again. */
-export function takeFiles({ target }: Event): File[] {
-  const input = target as HTMLInputElement;
-  const files = [...(input.files ?? [])];
-  input.value = '';
-  return files;
-}
-
 /** Uploads the files one at a time to preserve page order. The server ignores duplicates, so it is safe to retry. */
 export async function uploadDocuments(
   path: FolderPath,
   files: readonly File[],
   onAdded?: (id: string) => void,
 ): Promise<void> {
-  const headers = { 'Content-Type': 'application/octet-stream' };
   for (const file of files) {
-    const request = { params: { path }, headers, body: '', bodySerializer: () => file };
-    const { id } = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', request));
+    const request = { params: { path }, ...fileBody(file) };
+    const { id } = await api.POST('/api/v1/communities/{community}/polls/{poll}/documents/{folder}', request);
     onAdded?.(id);
   }
 }

@@ -5,7 +5,7 @@ import { computed, ref, shallowRef } from 'vue';
 import { day, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
-import { api, read } from '../desk/client.ts';
+import { api } from '../desk/client.ts';
 import { t } from '../i18n/index.ts';
 import { useApplicant } from './applicant.ts';
 import ApprovalScreen from './ApprovalScreen.vue';
@@ -33,11 +33,11 @@ const numbersForm = useForm();
 const showNumbers = (): Promise<void> =>
   numbersForm.send(async () => {
     const params = { path: { community: round.community, poll: round.poll, number: home.number } };
-    const answer = api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', {
+    const answer = await api.POST('/api/v1/communities/{community}/polls/{poll}/homes/{number}/call', {
       params,
       ...withTimeout(),
     });
-    phones.value = (await read(answer)).phones;
+    phones.value = answer.phones;
   });
 
 const { applicant, problem, lookUp } = useApplicant(round.community);

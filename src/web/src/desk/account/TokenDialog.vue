@@ -6,10 +6,11 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { serviceNow } from '../../base/service.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { DAY } from '../local-time.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import { DESK_TEXTS } from '../words.ts';
 import type { SecondFactor } from './codes.ts';
 import CredentialFields from './CredentialFields.vue';
@@ -51,7 +52,7 @@ const create = (): Promise<void> =>
     };
     const body = { ...settings, password: password.value, ...(factor !== 'none' && { code: code.value }) };
 
-    token.value = (await read(api.POST('/api/v1/me/tokens', { params: { header: key(settings) }, body }))).token;
+    token.value = (await api.POST('/api/v1/me/tokens', { params: { header: key(settings) }, body })).token;
     emit('made');
   });
 
@@ -112,10 +113,7 @@ const TEXTS = {
         :problem="problem"
         :code-error="wrong['code']"
       />
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.create) }}</button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.create)" :disabled="sending" @cancel="$emit('close')" />
     </form>
   </DialogFrame>
 </template>

@@ -19,16 +19,16 @@ import type { Page } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { chineseOnly, t } from '../../i18n/index.ts';
 import { day } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { TEXTS as MEETINGS } from '../meetings/words.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
+import PrintButton from '../parts/PrintButton.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
 import { isInGroup, usePlace } from '../work.ts';
-import PrintButton from './PrintButton.vue';
 import { TEXTS } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
@@ -41,11 +41,9 @@ const communityChatMessage = {
   path: `/e/${community}`,
 };
 const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
-  read(
-    api.GET('/api/v1/communities/{community}/board', {
-      params: { path: { community }, query: cursor ? { cursor } : {} },
-    }),
-  );
+  api.GET('/api/v1/communities/{community}/board', {
+    params: { path: { community }, query: cursor ? { cursor } : {} },
+  });
 </script>
 
 <template>

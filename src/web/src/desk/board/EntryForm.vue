@@ -17,6 +17,7 @@ import { day } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { money } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { describeRelay } from '../../base/relay.ts';
 import { serviceNow } from '../../base/service.ts';
@@ -25,7 +26,7 @@ import { t } from '../../i18n/index.ts';
 import { W as FORM } from '../../public/objections/words.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import AmountField from '../items/AmountField.vue';
 import { linkTo } from '../link.ts';
@@ -192,9 +193,10 @@ const preview = (): Promise<void> =>
 
     if (news.value) fields.text = completeNews(news.value, fields.title, fields.text);
     const words = { text: `${fields.title}\n${fields.text}` };
-    const found = await read(
-      api.POST('/api/v1/communities/{community}/board/preview', { params: { path: { community } }, body: words }),
-    );
+    const found = await api.POST('/api/v1/communities/{community}/board/preview', {
+      params: { path: { community } },
+      body: words,
+    });
     personalNumbers.value = found.numbers;
     showsPreview.value = true;
   });
@@ -208,7 +210,7 @@ const post = (): Promise<void> =>
       headers: key(body.value),
       body: body.value,
     });
-    const entry = await read(request).finally(() => (showsPreview.value = false));
+    const entry = await request.finally(() => (showsPreview.value = false));
 
     clear();
     await router.push(linkTo(`board/${entry.id}`, community));
@@ -285,15 +287,12 @@ const post = (): Promise<void> =>
 
     <template v-if="fields.kind === 'fund'">
       <p v-if="defaults.works.length === 0" class="panel">{{ t(TEXTS.noRepairsYet) }}</p>
-      <div v-else class="field">
-        <label :for="`${id}-work`">{{ t(TEXTS.repair) }}</label>
-        <select :id="`${id}-work`" v-model="fields.work">
-          <option value="">{{ t(TEXTS.noRepair) }}</option>
-          <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)">
-            {{ candidate.poll_title }} · {{ candidate.name }} · {{ t(money(candidate.voted_sum)) }}
-          </option>
-        </select>
-      </div>
+      <SelectField v-else v-model="fields.work" :label="t(TEXTS.repair)">
+        <option value="">{{ t(TEXTS.noRepair) }}</option>
+        <option v-for="candidate in defaults.works" :key="toRepairKey(candidate)" :value="toRepairKey(candidate)">
+          {{ candidate.poll_title }} · {{ candidate.name }} · {{ t(money(candidate.voted_sum)) }}
+        </option>
+      </SelectField>
       <AmountField
         v-if="repair"
         v-model="fields.finalSum"

@@ -10,18 +10,18 @@ import { useQuery } from '../../base/query.ts';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { day } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { linkTo } from '../link.ts';
 import type { Post } from '../parts/group-post.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import NoticeText from '../parts/NoticeText.vue';
+import PrintButton from '../parts/PrintButton.vue';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import { describeEntryRemains } from '../take-downs/words.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import './board.css';
 import { formatNoticeBody, toNoticeParts } from './paper.ts';
-import PrintButton from './PrintButton.vue';
 import { DRAFTS, TEXTS } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
@@ -51,7 +51,7 @@ function writePost({
 }
 
 const readEntry = (entry: string) =>
-  read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
+  api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } });
 const entryQuery = useQuery(async () => {
   const entry = await readEntry(id);
   return { ...entry, correctedNumber: entry.corrects ? (await readEntry(entry.corrects)).number : undefined };

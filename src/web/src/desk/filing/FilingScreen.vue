@@ -5,6 +5,7 @@
  */
 import { Download, Files, FolderCheck, Printer, Scale, TriangleAlert, Upload } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import { hasShares } from '../../base/money.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -15,8 +16,8 @@ import ShareMeter from '../../base/parts/ShareMeter.vue';
 import { useQuery } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
 import { t } from '../../i18n/index.ts';
-import { api, download, read } from '../client.ts';
-import { SCANS, takeFiles } from '../documents.ts';
+import { api, download } from '../client.ts';
+import { SCANS } from '../documents.ts';
 import ShareButtons from '../scope/ShareButtons.vue';
 import { maySeeExactFigures } from '../exact-figures.ts';
 import { saveBytes } from '../file.ts';
@@ -41,6 +42,7 @@ import { fetchSheets, listPapers, type Sheet } from './papers.ts';
 import PapersTable from './PapersTable.vue';
 import { describeDaysLeft, judgeFiling } from './verdict.ts';
 import { ATTACHED, TEXTS } from './words.ts';
+import '../term/verdict.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
@@ -50,8 +52,8 @@ const context = usePlace();
 
 const filingQuery = useQuery(async () => {
   const [details, filing] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}/filing', { params: { path } })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }),
+    api.GET('/api/v1/communities/{community}/polls/{poll}/filing', { params: { path } }),
     loadWork(),
   ]);
 
@@ -173,9 +175,9 @@ async function onMinutesSaved(): Promise<void> {
       </button>
     </PageActions>
     <FormProblem :problem="problem" />
-    <section class="card filing-verdict">
+    <section class="card verdict-card filing-verdict">
       <span class="tile solid minor"><AppIcon :icon="FolderCheck" /></span>
-      <div class="grow" role="status">
+      <div class="verdict-words" role="status">
         <h2>{{ t(verdict.heading) }}</h2>
         <p>
           {{ t(mayEdit || isClosed ? verdict.advice : TEXTS.readOnlyNote) }}

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 /** Edits one question, including the number of seats if it is an election. */
-import { computed, useId } from 'vue';
+import { computed } from 'vue';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
@@ -38,7 +40,6 @@ const { number, wrong } = defineProps<{
   limits: CommitteeLimits;
 }>();
 const question = defineModel<Question>({ required: true });
-const id = useId();
 const subject = computed(() => SUBJECTS[question.value.subject]);
 
 const PROPOSAL_SUBJECTS = Object.keys(SUBJECTS).filter((key) => key !== COMMITTEE);
@@ -51,13 +52,6 @@ const example = computed(() => {
   // A subject with default wording needs no example.
   return subject.value?.title ? undefined : subject.value?.example;
 });
-const kinds = computed(
-  () =>
-    [
-      { value: 'matter', name: t(OFFER_TEXTS.yesNo) },
-      { value: 'choice', name: t(OFFER_TEXTS.choice) },
-    ] as const,
-);
 const model = computed(() => MODELS[question.value.subject]);
 
 const gaps = computed(() => findGaps(`${question.value.title}\n${question.value.text}`));
@@ -84,7 +78,7 @@ const lines = computed(() => {
       v-model="question.kind"
       class="inline"
       :label="t(OFFER_TEXTS.kind)"
-      :choices="kinds"
+      :choices="toChoices({ matter: OFFER_TEXTS.yesNo, choice: OFFER_TEXTS.choice })"
     />
     <!-- The title names the member to be recalled. -->
     <h3 v-if="isRecall" lang="zh-CN">{{ question.title }}</h3>
@@ -103,13 +97,10 @@ const lines = computed(() => {
       :wrong="wrong"
     />
     <div v-if="isElection" class="numbers">
-      <div class="field">
-        <label :for="`${id}-scope`">{{ t(TEXTS.scope) }}</label>
-        <select :id="`${id}-scope`" v-model="question.scope">
-          <option value="whole">{{ t(TEXTS.wholeCommittee) }}</option>
-          <option value="vacancies">{{ t(TEXTS.vacancies) }}</option>
-        </select>
-      </div>
+      <SelectField v-model="question.scope" :label="t(TEXTS.scope)">
+        <option value="whole">{{ t(TEXTS.wholeCommittee) }}</option>
+        <option value="vacancies">{{ t(TEXTS.vacancies) }}</option>
+      </SelectField>
       <SeatFields v-model="question" :limits="limits" :wrong="wrong" />
     </div>
     <OffersForm v-else-if="isChoice" v-model="question.comparison" :subject="question.subject" :wrong="wrong" />

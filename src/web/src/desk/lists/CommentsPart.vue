@@ -4,12 +4,13 @@ import { computed, reactive, shallowRef } from 'vue';
 import type { Form } from '../../base/form.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { useQuery, type RowOf } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import NewsButton from '../news/NewsButton.vue';
 import { describeCommentAnswers } from '../news/texts.ts';
 import FormDialog from '../parts/FormDialog.vue';
@@ -22,7 +23,7 @@ type Comment = RowOf<'/api/v1/communities/{community}/lists/{list}/comments'>;
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; mayAct: boolean }>();
 const commentsQuery = useQuery(() =>
-  read(api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } })),
+  api.GET('/api/v1/communities/{community}/lists/{list}/comments', { params: { path } }),
 );
 const comments = computed(() =>
   [...(commentsQuery.value?.items ?? [])].sort((first, second) => (first.paragraph ?? 0) - (second.paragraph ?? 0)),
@@ -66,7 +67,7 @@ async function sendReply(key: Form['key']): Promise<void> {
   selectedComment.value = undefined;
 }
 
-const DECISIONS = Object.entries({ adopted: TEXTS.commentAdopted, declined: TEXTS.commentDeclined });
+const DECISIONS = { adopted: TEXTS.commentAdopted, declined: TEXTS.commentDeclined };
 </script>
 
 <template>
@@ -128,12 +129,7 @@ const DECISIONS = Object.entries({ adopted: TEXTS.commentAdopted, declined: TEXT
       :most="1000"
       :wrong="wrong['summary']"
     />
-    <ChoiceField
-      v-model="fields.decision"
-      class="inline"
-      :label="t(TEXTS.reply)"
-      :choices="DECISIONS.map(([value, name]) => ({ value, name: t(name) }))"
-    />
+    <ChoiceField v-model="fields.decision" class="inline" :label="t(TEXTS.reply)" :choices="toChoices(DECISIONS)" />
     <TextField
       v-model="fields.reason"
       :label="t(TEXTS.reason)"

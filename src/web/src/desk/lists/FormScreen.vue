@@ -8,12 +8,14 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { PURPOSES } from '../../base/purposes.ts';
 import { useQuery } from '../../base/query.ts';
 import { describeMajority } from '../../community/lists/words.ts';
 import { t } from '../../i18n/index.ts';
 import AnnexField from '../annexes/AnnexField.vue';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
+import FormActions from '../parts/FormActions.vue';
 import { requiresCommunityVote } from '../scope/scope.ts';
 import ScopePicker from '../scope/ScopePicker.vue';
 import { takeFollowUp } from '../issues/follow-up.ts';
@@ -22,7 +24,6 @@ import { SUBJECTS } from '../items/subjects.ts';
 import { linkTo } from '../link.ts';
 import ConvenerField from '../next-vote/ConvenerField.vue';
 import { findGaps } from '../next-vote/leftovers.ts';
-import { DESK_TEXTS } from '../words.ts';
 import {
   toRequestBody,
   emptyList,
@@ -36,7 +37,7 @@ import {
 } from './form.ts';
 import { readList } from './list.ts';
 import TemplateButtons from './TemplateButtons.vue';
-import { PURPOSES, SCOPE_TEXTS, TEXTS } from './words.ts';
+import { SCOPE_TEXTS, TEXTS } from './words.ts';
 
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
 const MAX_QUESTIONS = 10;
@@ -54,7 +55,7 @@ const defaultsQuery = useQuery(async () => {
     return { version: storedList.version, convener: storedList.convener };
   }
 
-  const terms = await read(api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } }));
+  const terms = await api.GET('/api/v1/communities/{community}/terms', { params: { path: { community } } });
   return {
     version: 0,
     convener: terms.items.some((term) => !term.has_ended)
@@ -85,18 +86,13 @@ const save = (): Promise<void> =>
   send(async () => {
     const body = toRequestBody({ ...fields, convener: convener.value });
     const header = { 'If-Match': `"${defaultsQuery.value?.version}"` };
-    const savedList = await read(
-      list
-        ? api.PUT('/api/v1/communities/{community}/lists/{list}', {
-            params: { path: { community, list }, header },
-            body,
-          })
-        : api.POST('/api/v1/communities/{community}/lists', {
-            params: { path: { community } },
-            headers: key(body),
-            body,
-          }),
-    );
+    const savedList = await (list
+      ? api.PUT('/api/v1/communities/{community}/lists/{list}', { params: { path: { community, list }, header }, body })
+      : api.POST('/api/v1/communities/{community}/lists', {
+          params: { path: { community } },
+          headers: key(body),
+          body,
+        }));
 
     await sourceIssue?.link(savedList.id);
     await router.replace(linkTo(`lists/${savedList.id}`, community));
@@ -246,10 +242,7 @@ async function leaveForm(): Promise<void> {
         <ConvenerField v-model="convener" :label="t(TEXTS.convener)" />
       </FoldPart>
       <!-- These buttons are not sticky. They would cover the choice of who is asked, and the list could be sent before the user has seen it. -->
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.toPreview) }}</button>
-        <button type="button" class="button" @click="leaveForm">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions :label="t(TEXTS.toPreview)" :disabled="sending" @cancel="leaveForm" />
     </form>
   </AskedPart>
 </template>

@@ -4,6 +4,7 @@ import { computed, nextTick, onBeforeUnmount, reactive, ref, shallowRef, useId, 
 import { randomKey, useForm } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { asRefused } from '../../base/query.ts';
 import { serviceNow } from '../../base/service.ts';
@@ -11,7 +12,7 @@ import { toOptions } from '../../community/lists/answers.ts';
 import QuestionField from '../../community/lists/QuestionField.vue';
 import { t, type Bilingual } from '../../i18n/index.ts';
 import { prepared } from '../../public/parts/photo.ts';
-import { api, read } from '../client.ts';
+import { api, fileBody } from '../client.ts';
 import { SCANS } from '../documents.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { DESK_TEXTS } from '../words.ts';
@@ -110,15 +111,10 @@ async function uploadScan(file: File): Promise<string> {
   if (scanId) return scanId;
 
   const content = await prepared(file, SCAN_SIDE_PIXELS);
-  const headers = { 'Content-Type': 'application/octet-stream' };
-  const scan = await read(
-    api.POST('/api/v1/communities/{community}/lists/{list}/scans', {
-      params: { path },
-      headers,
-      body: '',
-      bodySerializer: () => content,
-    }),
-  );
+  const scan = await api.POST('/api/v1/communities/{community}/lists/{list}/scans', {
+    params: { path },
+    ...fileBody(content),
+  });
 
   scanIds.set(file, scan.id);
   return scan.id;
@@ -159,8 +155,9 @@ const submitForm = (): Promise<void> =>
       at: findSigningTime(day.value, list),
     };
     const body = { id: fields.line, voter: signer.voter, corrects: fields.corrects, ...evidence, ...readAnswers() };
-    const { counts: isCounted, told: isOwnerNotified } = await read(
-      api.POST('/api/v1/communities/{community}/lists/{list}/lines', { params: { path }, body }),
+    const { counts: isCounted, told: isOwnerNotified } = await api.POST(
+      '/api/v1/communities/{community}/lists/{list}/lines',
+      { params: { path }, body },
     );
 
     const summary = fields.withdraws ? t(RESPONSE_STATES.withdrawal) : formatChoices(list, readChoices());
@@ -253,16 +250,13 @@ function close(): void {
           :extra-choices="extraChoices"
         />
         <p v-if="wrong['answers']" class="complaint">✗ {{ wrong['answers'] }}</p>
-        <div v-if="list.purpose === 'comments'" class="field">
-          <label :for="`${id}-paragraph`">{{ t(TEXTS.chooseParagraph) }}</label>
-          <select :id="`${id}-paragraph`" v-model="fields.paragraph">
-            <option :value="0">{{ t(TEXTS.paragraph(undefined)) }}</option>
-            <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1">
-              {{ t(TEXTS.paragraph(index + 1)) }}
-              {{ [...text].slice(0, 20).join('') }}
-            </option>
-          </select>
-        </div>
+        <SelectField v-if="list.purpose === 'comments'" v-model="fields.paragraph" :label="t(TEXTS.chooseParagraph)">
+          <option :value="0">{{ t(TEXTS.paragraph(undefined)) }}</option>
+          <option v-for="(text, index) in list.paragraphs" :key="index" :value="index + 1">
+            {{ t(TEXTS.paragraph(index + 1)) }}
+            {{ [...text].slice(0, 20).join('') }}
+          </option>
+        </SelectField>
         <TextField
           v-model="fields.comment"
           :label="t(TEXTS.comment)"

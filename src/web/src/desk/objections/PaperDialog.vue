@@ -3,11 +3,12 @@
 import { reactive } from 'vue';
 import type { Form } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import { t } from '../../i18n/index.ts';
 import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { ABOUT } from '../../public/objections/words.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { ON_PAPER, TEXTS } from './words.ts';
 
@@ -17,9 +18,11 @@ const fields = reactive({ about: '', ...emptyStatement() });
 
 async function submit(key: Form['key']): Promise<void> {
   const body = { about: fields.about, ...readStatement(fields) };
-  const { number } = await read(
-    api.POST('/api/v1/public/polls/{poll}/objections', { params: { path: { poll } }, headers: key(body), body }),
-  );
+  const { number } = await api.POST('/api/v1/public/polls/{poll}/objections', {
+    params: { path: { poll } },
+    headers: key(body),
+    body,
+  });
   emit('done', number);
 }
 </script>
@@ -39,7 +42,7 @@ async function submit(key: Form['key']): Promise<void> {
       v-model="fields.about"
       class="inline"
       :label="t(TEXTS.enterAbout)"
-      :choices="Object.entries(ABOUT).map(([value, name]) => ({ value, name: t(name) }))"
+      :choices="toChoices(ABOUT)"
       :wrong="wrong['about'] ?? ''"
     />
     <StatementFields :model-value="fields" :words="ON_PAPER" :wrong="wrong" />

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** Exports the voter list for the credential authority and uploads the public credentials that it returns. */
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OfflinePage from '../../base/parts/OfflinePage.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api, fileBody } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { tell } from '../told.ts';
 import { COUNT_TEXTS, TEXTS } from './words.ts';
@@ -24,28 +25,19 @@ const params = { path: { community, poll } };
 const exportVoters = (): Promise<void> =>
   send(async () => {
     // Save the response unchanged, because the authority's tool accepts only canonical JSON.
-    const text = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/voters/export', { params, parseAs: 'text' }),
-    );
+    const text = await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/export', {
+      params,
+      parseAs: 'text',
+    });
     saveBytes(new Blob([text], { type: 'application/json' }), 'voters.json');
   });
 
-const uploadPoints = (input: HTMLInputElement): Promise<void> =>
+const uploadPoints = (event: Event): Promise<void> =>
   send(async () => {
-    const [file] = input.files ?? [];
-    input.value = '';
+    const [file] = takeFiles(event);
     if (!file) return;
 
-    const headers = { 'Content-Type': 'application/octet-stream' };
-    // The generated types declare binary bodies as strings, so the file is passed through the serializer.
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/voters/points', {
-        params,
-        body: '',
-        bodySerializer: () => file,
-        headers,
-      }),
-    );
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/voters/points', { params, ...fileBody(file) });
 
     tell(TEXTS.imported);
     emit('changed');
@@ -71,12 +63,7 @@ const uploadPoints = (input: HTMLInputElement): Promise<void> =>
     <li>
       {{ t(TEXTS.export3) }}
       <label class="small-button file">
-        <input
-          type="file"
-          accept=".json"
-          :disabled="sending"
-          @change="uploadPoints($event.target as HTMLInputElement)"
-        />{{ t(TEXTS.import) }}
+        <input type="file" accept=".json" :disabled="sending" @change="uploadPoints" />{{ t(TEXTS.import) }}
       </label>
     </li>
   </ol>

@@ -1,17 +1,18 @@
 <script setup lang="ts">
 /** Prints all slips, those of one stairwell, or those of a few homes in it. */
-import { computed, ref, shallowRef, useId, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { remember, remembered } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import SelectField from '../../base/parts/SelectField.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { hasPublicAddress } from '../../base/service.ts';
 import { isSameStair } from '../../doors/stairs.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
-import { readAll } from '../homes/homes.ts';
+import { api } from '../client.ts';
+import { readHomes } from '../homes/homes.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import SheetView from '../parts/SheetView.vue';
@@ -23,12 +24,11 @@ type Stair = Schema<'SlipsOfStair'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const emit = defineEmits<{ close: [] }>();
-const id = useId();
 const params = { path: { community, poll } };
 
 const slipsQuery = useQuery(async () => {
   const [details, allStairs] = await Promise.all([
-    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
+    api.GET('/api/v1/communities/{community}/polls/{poll}', { params }),
     readStairs(community, poll),
   ]);
   return { contact: details.contact, stairs: allStairs.filter((stair) => countPaperSlips(stair) > 0) };
@@ -51,7 +51,7 @@ const undeliveredHomes = useQuery(async () => {
   const chosen = chosenStair.value;
   if (!chosen) return [];
 
-  const homes = await readAll(params.path, chosen.building ? { building: chosen.building } : {});
+  const homes = await readHomes(params.path, chosen.building ? { building: chosen.building } : {});
   return homes.filter((home) => isSameStair(home, chosen) && home.delivery === 'waiting');
 });
 watch(chosenName, () => {
@@ -76,13 +76,11 @@ const { sending, problem, send } = useForm();
 
 const showSheet = (selection: Schema<'SheetAsked'>, completes: readonly Stair[] = []): Promise<void> =>
   send(async () => {
-    const html = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', {
-        params,
-        body: { ...selection, size: savesPaper.value ? 'quarter' : 'whole' },
-        parseAs: 'text',
-      }),
-    );
+    const html = await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/sheet', {
+      params,
+      body: { ...selection, size: savesPaper.value ? 'quarter' : 'whole' },
+      parseAs: 'text',
+    });
     sheet.value = { html, completes };
   });
 
@@ -121,13 +119,10 @@ function print(): Promise<void> {
           {{ t(SLIP_TEXTS.contact) }}
           <RouterLink :to="linkTo('items', community, poll)">{{ t(SLIP_TEXTS.fill) }}</RouterLink>
         </p>
-        <div class="field">
-          <label :for="id">{{ t(SLIP_TEXTS.which) }}</label>
-          <select :id="id" v-model="chosenName">
-            <option value="">{{ t(SLIP_TEXTS.all) }}</option>
-            <option v-for="stair in stairs" :key="nameOf(stair)" :value="nameOf(stair)">{{ labelStair(stair) }}</option>
-          </select>
-        </div>
+        <SelectField v-model="chosenName" :label="t(SLIP_TEXTS.which)">
+          <option value="">{{ t(SLIP_TEXTS.all) }}</option>
+          <option v-for="stair in stairs" :key="nameOf(stair)" :value="nameOf(stair)">{{ labelStair(stair) }}</option>
+        </SelectField>
         <FoldPart v-if="undeliveredHomes.value?.length && !undeliveredHomes.waiting" :title="t(SLIP_TEXTS.flats)">
           <label v-for="home in undeliveredHomes.value" :key="home.number" class="choice">
             <input v-model="chosenNumbers" type="checkbox" :value="home.number" />

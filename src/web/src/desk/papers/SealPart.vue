@@ -1,13 +1,14 @@
 <script setup lang="ts">
 /** Once both have confirmed the totals, the tellers print, sign and upload the tally sheet, then review and seal it. */
 import { ref, shallowRef } from 'vue';
+import { takeFiles } from '../../base/chosen-files.ts';
 import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TickField from '../../base/parts/TickField.vue';
 import type { Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
 import { moment } from '../calendar.ts';
-import { api, download, read } from '../client.ts';
+import { api, download, fileBody } from '../client.ts';
 import { saveBytes } from '../file.ts';
 import { linkTo } from '../link.ts';
 import SheetView from '../parts/SheetView.vue';
@@ -35,25 +36,18 @@ const sendChange = (request: () => Promise<unknown>): Promise<void> => send(() =
 
 const print = (): Promise<void> =>
   send(async () => {
-    sheet.value = await read(
-      api.GET('/api/v1/communities/{community}/polls/{poll}/papers/sheet', { params, parseAs: 'text' }),
-    );
+    sheet.value = await api.GET('/api/v1/communities/{community}/polls/{poll}/papers/sheet', {
+      params,
+      parseAs: 'text',
+    });
   });
 
 async function upload(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement;
-  const file = input.files?.[0];
-  const headers = { 'Content-Type': 'application/octet-stream' };
+  const [file] = takeFiles(event);
   if (file)
     await sendChange(() =>
-      api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/scan', {
-        params,
-        headers,
-        body: '',
-        bodySerializer: () => file,
-      }),
+      api.PUT('/api/v1/communities/{community}/polls/{poll}/papers/scan', { params, ...fileBody(file) }),
     );
-  input.value = '';
 }
 
 const downloadScan = (): Promise<void> =>

@@ -8,8 +8,9 @@ import TextField from '../../base/parts/TextField.vue';
 import type { Schema } from '../../base/query.ts';
 import { COMMON_TEXTS } from '../../base/words.ts';
 import { bilingual, t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import type { Grant } from '../screen.ts';
 import { usePlace } from '../work.ts';
@@ -65,9 +66,10 @@ const createPendingLinks = (): Promise<void> =>
 
       // Two people can have the same name, so the idempotency key includes the invitation's position.
       const header = key([links.value.length, body]);
-      const link = await read(
-        api.POST('/api/v1/communities/{community}/invitations', { params: { path: { community }, header }, body }),
-      );
+      const link = await api.POST('/api/v1/communities/{community}/invitations', {
+        params: { path: { community }, header },
+        body,
+      });
 
       links.value = [...links.value, { name, link }];
       pendingNames.value = pendingNames.value.slice(1);
@@ -164,10 +166,7 @@ const describeRole = (grant: Grant): string => (grant === 'operator' ? '' : t(JO
         <label v-if="role !== 'property_company'" class="tick">
           <input v-model="isPropertyStaff" type="checkbox" />{{ t(TEXTS.isProperty) }}
         </label>
-        <div class="actions">
-          <button type="submit" class="button main" :disabled="sending">{{ t(TEXTS.make) }}</button>
-          <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-        </div>
+        <FormActions :label="t(TEXTS.make)" :disabled="sending" @cancel="$emit('close')" />
       </form>
     </template>
   </DialogFrame>

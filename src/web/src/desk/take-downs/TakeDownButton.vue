@@ -6,10 +6,11 @@
 import { computed, reactive, ref } from 'vue';
 import type { Form } from '../../base/form.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { toChoices } from '../../base/parts/choices.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { GROUNDS, type Ground, type TakeDownMark } from '../../base/take-down.ts';
 import { bilingual, t, type Bilingual } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { listed } from '../words.ts';
@@ -70,9 +71,6 @@ const scopes = computed((): Scope[] => {
   return (Object.keys(SCOPES) as Scope[]).filter((scope) => isStillPublic[scope]);
 });
 const scopeChoices = computed(() => scopes.value.map((value) => ({ value, name: t(SCOPES[value]) })));
-const groundChoices = computed(() =>
-  (Object.keys(GROUNDS) as Ground[]).map((value) => ({ value, name: t(GROUNDS[value]) })),
-);
 const asksScope = computed(() => scopes.value.some((scope) => scope !== 'text'));
 
 const isOpen = ref(false);
@@ -89,9 +87,11 @@ async function takeDown(key: Form['key']): Promise<void> {
 
   const path = { community: community.value.community };
   const body = { subject, id, number, scope, ground, reason };
-  const result = await read(
-    api.POST('/api/v1/communities/{community}/take-downs', { params: { path }, headers: key(body), body }),
-  );
+  const result = await api.POST('/api/v1/communities/{community}/take-downs', {
+    params: { path },
+    headers: key(body),
+    body,
+  });
 
   isOpen.value = false;
   fields.scope = '';
@@ -149,7 +149,7 @@ async function takeDown(key: Form['key']): Promise<void> {
       :choices="scopeChoices"
       :wrong="wrong['scope']"
     />
-    <ChoiceField v-model="fields.ground" :label="t(TEXTS.ground)" :choices="groundChoices" />
+    <ChoiceField v-model="fields.ground" :label="t(TEXTS.ground)" :choices="toChoices(GROUNDS)" />
     <TextField
       v-model="fields.reason"
       :label="t(TEXTS.reason)"

@@ -9,12 +9,12 @@ import { useForm } from '../../base/form.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { useQuery, type Schema } from '../../base/query.ts';
 import { t } from '../../i18n/index.ts';
-import { api, read } from '../client.ts';
+import { api } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import FormActions from '../parts/FormActions.vue';
 import LinkCard from '../parts/LinkCard.vue';
 import { invitationWords } from '../people/invitation-words.ts';
 import { readStaff } from '../people/staff.ts';
-import { DESK_TEXTS } from '../words.ts';
 import { listSittingMembers, type Member, type Term } from './term.ts';
 import { describeInvitation, TEXTS } from './words.ts';
 
@@ -45,9 +45,7 @@ const invite = (): Promise<void> =>
   send(async () => {
     const body = member ? { member: member.id } : {};
     const params = { path: { community, term: term.id }, header: key(body) };
-    invitation.value = await read(
-      api.POST('/api/v1/communities/{community}/terms/{term}/invitations', { params, body }),
-    );
+    invitation.value = await api.POST('/api/v1/communities/{community}/terms/{term}/invitations', { params, body });
   });
 
 const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
@@ -81,12 +79,11 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
             {{ person.name }} ({{ person.login }})</option>
         </select>
       </label>
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">
-          {{ t(account ? TEXTS.linkAccount : TEXTS.makeLink) }}
-        </button>
-        <button type="button" class="button" @click="$emit('close')">{{ t(DESK_TEXTS.cancel) }}</button>
-      </div>
+      <FormActions
+        :label="t(account ? TEXTS.linkAccount : TEXTS.makeLink)"
+        :disabled="sending"
+        @cancel="$emit('close')"
+      />
     </form>
   </DialogFrame>
 </template>

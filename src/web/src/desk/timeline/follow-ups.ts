@@ -3,9 +3,9 @@
  * once, in the same browser. If it fails or has a warning, it remains an ordinary task, whose dialog explains why.
  */
 import { Refused } from '../../base/api.ts';
+import { readFromDevice, saveOnDevice } from '../../base/device-memory.ts';
 import { bilingual, type Bilingual } from '../../i18n/text.ts';
-import { api, read } from '../client.ts';
-import { readFromDevice, saveOnDevice } from '../device-memory.ts';
+import { api } from '../client.ts';
 import { listMakerWarnings, lockSetupIfReady, lockVoters, type Maker, type PollPath } from '../opening/locks.ts';
 import type { Task } from '../work.ts';
 import { readProgress, readTimeline } from './progress.ts';
@@ -20,7 +20,7 @@ const REVIEWS_STARTED = bilingual(
 const SETUP_LOCKED = bilingual('钥匙做好了，已经全部锁定。', 'The keys are ready, and the setup is now locked.');
 
 const toKey = (poll: string): string => `yepiao.desk.follow-up.${poll}`;
-const plan = (poll: string, followUp: FollowUp | undefined): void => saveOnDevice(toKey(poll), followUp);
+const plan = (poll: string, followUp: FollowUp | undefined): void => void saveOnDevice(toKey(poll), followUp);
 
 function leaveAsTask(reason: unknown): false {
   if (reason instanceof Refused) return false;
@@ -51,7 +51,7 @@ async function startReviewsIfReady(path: PollPath): Promise<boolean> {
     return false;
 
   const params = { path, header: { 'If-Match': version } };
-  await read(api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: {} }));
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/open-nomination', { params, body: {} });
   return true;
 }
 

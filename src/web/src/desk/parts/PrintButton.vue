@@ -1,31 +1,41 @@
 <script setup lang="ts">
-/** Downloads a printable page from the service and shows it for printing. */
+/** Downloads a printout and opens the print preview. */
 import { nextTick, shallowRef, useTemplateRef } from 'vue';
 import { useForm } from '../../base/form.ts';
 import { download } from '../client.ts';
-import SheetView from '../parts/SheetView.vue';
+import SheetView from './SheetView.vue';
 
-const { path, main = false } = defineProps<{ path: string; name: string; main?: boolean }>();
+const { path } = defineProps<{
+  path: string;
+  /** The button's label. */
+  name: string;
+  /** The printout's title, if it differs from the label. */
+  title?: string;
+  main?: boolean;
+  printsAtOnce?: boolean;
+}>();
+
 const button = useTemplateRef<HTMLElement>('button');
 const html = shallowRef<string>();
 const { sending, problem, send } = useForm();
 
-const showSheet = (): Promise<void> =>
+const show = (): Promise<void> =>
   send(async () => {
     html.value = await (await download(path)).text();
   });
+
 async function close(): Promise<void> {
   html.value = undefined;
-  // Wait until the print view is gone: the button cannot get the focus while it is hidden.
+  // Wait for the preview to close, because a hidden button cannot receive focus.
   await nextTick();
   button.value?.focus();
 }
 </script>
 
 <template>
-  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="showSheet">
+  <button ref="button" type="button" class="button" :class="{ main }" :disabled="sending" @click="show">
     {{ name }}
   </button>
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
-  <SheetView v-if="html" :html="html" :name="name" @close="close" />
+  <SheetView v-if="html" :html="html" :name="title ?? name" :prints-at-once="printsAtOnce" @close="close" />
 </template>
