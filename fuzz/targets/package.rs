@@ -10,7 +10,6 @@ use libfuzzer_sys::fuzz_target;
 use serde_json::Value;
 use yepiao::election::jcs::to_jcs;
 use yepiao::election::package::Agenda;
-use yepiao::election::package::Package;
 use yepiao::election::parameters::MAX_BALLOT;
 use yepiao::election::serial::Serial;
 use yepiao_fuzz::{Edit, Splice, edit, splice};
@@ -61,9 +60,7 @@ fuzz_target!(|case: Case| {
         }
     };
 
-    let package = Agenda::parse(&bytes).ok();
-    assert_eq!(Package::parse(&bytes).ok(), package.as_ref().and_then(Agenda::to_package));
-    let Some(package) = package else { return };
+    let Ok(package) = Agenda::parse(&bytes) else { return };
     assert_eq!(package.to_bytes().unwrap(), bytes);
 
     let questions = package.questions();

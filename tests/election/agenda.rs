@@ -4,10 +4,8 @@
 use proptest::prelude::*;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use yepiao::election::outcome::{
-    Choice, Disputed, Language, Turnout, choice_sentences, followed_choice, material_to_choice,
-};
-use yepiao::election::package::{Agenda, AgendaFault, Package, PackageFault};
+use yepiao::election::outcome::{Choice, Language, Turnout, choice_sentences, followed_choice};
+use yepiao::election::package::{Agenda, AgendaFault};
 use yepiao::election::roll::{UnitAddress, shares};
 use yepiao::election::rules::RuleSet;
 use yepiao::election::weight::Weight;
@@ -52,15 +50,6 @@ fn valid_packages_have_the_expected_digests_and_questions() {
             (json!(agenda.digest().unwrap()), json!(agenda.questions())),
             (case["digest"].clone(), case["questions"].clone())
         );
-
-        // The released `Package` type only supports version 1.
-        assert_eq!(
-            Package::parse(package_bytes(&case)).ok(),
-            agenda.to_package(),
-            "{}",
-            case["name"]
-        );
-        assert_eq!(agenda.to_package().is_some(), agenda.version == 1);
     }
 }
 
@@ -74,7 +63,6 @@ fn invalid_packages_are_rejected_with_the_expected_error() {
             fault.to_string()
         };
         assert_eq!(case["fault"], message, "{}", case["name"]);
-        assert_eq!(PackageFault::from(fault.clone()).to_string(), fault.to_string());
     }
 }
 
@@ -120,20 +108,6 @@ fn choice_results_and_wording_match_the_vectors() {
         let second =
             second.map(|(answers, reading)| json!({"answers": answers, "reading": reading}));
         assert_eq!(json!(second), expected["second"], "{name}");
-    }
-}
-
-#[test]
-fn disputed_ballots_matter_if_they_could_change_the_winner() {
-    let one = Weight { people: 1, area: 8_000 };
-    for (name, disputed, is_material) in [
-        ("one more than half of both", Disputed::default(), false),
-        ("one more than half of both", Disputed { removed: one, added: Weight::ZERO }, true),
-        ("exactly half of the people", Disputed { removed: Weight::ZERO, added: one }, true),
-        ("no offer has half", Disputed { removed: one, added: one }, false),
-    ] {
-        let case = cases(CHOICES, "choices").into_iter().find(|case| case["name"] == name).unwrap();
-        assert_eq!(material_to_choice(&decide(&case), disputed), Ok(is_material), "{name}");
     }
 }
 

@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 
 use proptest::prelude::*;
 use yepiao::assembly::course::{
-    Act, Action, Actor, CheckedPackage, Course, Objections, OpeningSummary, Phase,
+    Act, Action, Actor, CheckedPackage, Course, Objections, OpeningSummary, PeriodEvidence, Phase,
 };
 use yepiao::assembly::role::Role;
 use yepiao::crypto::ed25519::SigningKey;
@@ -18,7 +18,7 @@ use yepiao::election::log::opening::{Credentials, Keys, Maker, Opening};
 use yepiao::election::log::rules::Schedule;
 use yepiao::election::outcome::Subject;
 use yepiao::election::package::{
-    Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Package, Scope,
+    Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, CommitteeVote, Scope,
 };
 use yepiao::election::rules::{BuiltIn, RuleSet};
 
@@ -37,7 +37,7 @@ fn roll(number: u8) -> Digest {
 }
 
 /// Builds a package for the given roll. It has an election if `list` is set, or else a proposal.
-fn package(roll_number: u8, list: Option<u8>) -> Package {
+fn package(roll_number: u8, list: Option<u8>) -> Agenda {
     let candidate = |name: String| Candidate {
         name,
         building: "1栋".into(),
@@ -49,7 +49,7 @@ fn package(roll_number: u8, list: Option<u8>) -> Package {
         photo: None,
     };
     let item = match list {
-        Some(list) => Item::Committee(CommitteeItem {
+        Some(list) => AgendaItem::Committee(CommitteeItem {
             title: "选举业主委员会委员".into(),
             text: String::new(),
             scope: Scope::Whole,
@@ -58,14 +58,16 @@ fn package(roll_number: u8, list: Option<u8>) -> Package {
             vote: CommitteeVote::UpToSeats,
             candidates: (0..7).map(|number| candidate(format!("候选{list}{number}"))).collect(),
         }),
-        None => Item::Matter(MatterItem {
+        None => AgendaItem::Matter(AgendaMatter {
             subject: Subject::PropertyCompany,
             title: "是否选聘绿园物业".into(),
             text: String::new(),
+            amount: None,
+            annexes: Vec::new(),
         }),
     };
 
-    Package {
+    Agenda {
         version: 1,
         community: "湖光示范小区".into(),
         title: "业主大会".into(),
@@ -73,6 +75,12 @@ fn package(roll_number: u8, list: Option<u8>) -> Package {
         items: vec![item],
         rules: rules().digest(),
         roll: roll(roll_number),
+        extent: Vec::new(),
+        annexes: Vec::new(),
+        follows: None,
+        paper_only: None,
+        ballot: None,
+        participation_visible: None,
     }
 }
 
@@ -436,7 +444,7 @@ fn apply_attempts(attempts: &[Attempt]) -> (Vec<(Act, Phase)>, Course) {
 
     for attempt in attempts {
         let act = act(&course, now, attempt, last_announced);
-        let Ok(next) = course.apply(&act, rules()) else { continue };
+        let Ok(next) = course.apply(&act, &PeriodEvidence::default(), rules()) else { continue };
         if let Action::Announce { .. } = act.action {
             last_announced = Some((
                 attempt.roll,

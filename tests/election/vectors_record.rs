@@ -12,7 +12,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 use yepiao::crypto::ed25519::SigningKey;
 use yepiao::crypto::hash::Digest;
-use yepiao::election::certificate::{self, Item, Kind, Parts};
+use yepiao::election::certificate::{self, CountedItem, Kind, Sources};
 use yepiao::election::channels::approval::Approvals;
 use yepiao::election::channels::check as annex;
 use yepiao::election::channels::line::{self, Channel, Line, minute, serial_digest};
@@ -172,7 +172,7 @@ fn serial(voter: usize) -> String {
     format!("7K2M9PQ{voter}")
 }
 
-fn items() -> Vec<Item> {
+fn items() -> Vec<CountedItem> {
     let committee = Committee {
         seats: 2,
         least: 2,
@@ -182,10 +182,14 @@ fn items() -> Vec<Item> {
     };
     let candidates = ["甲", "乙", "丙"].map(str::to_owned).to_vec();
     vec![
-        Item {
-            title: "委员".into(), kind: Kind::Committee { committee, candidates, each: false }
+        CountedItem {
+            title: "委员".into(),
+            kind: Kind::Committee { committee, candidates, each: false },
         },
-        Item { title: "聘用".into(), kind: Kind::Matter { subject: Subject::PropertyCompany } },
+        CountedItem {
+            title: "聘用".into(),
+            kind: Kind::Matter { subject: Subject::PropertyCompany },
+        },
     ]
 }
 
@@ -297,26 +301,29 @@ fn vectors() -> Value {
         results.map(|text| from_canonical::<ElectionResult>(text.as_bytes()).unwrap());
     let rules = RuleSet::parse(include_bytes!("../vectors/rules-2026.toml")).unwrap();
     let files = [("ballots.jsonl", &ballots), ("paper.json", &paper), ("turnout.json", &turnout)];
-    let certificate = certificate::expected(Parts {
-        opening: &poll.opening,
-        election: &poll.election,
-        items: &items(),
-        rules: &rules,
-        roll: Totals {
-            parking_counts: false,
-            with_parking: participation.entitled,
-            without_parking: participation.entitled,
+    let certificate = certificate::decide_all(
+        Sources {
+            opening: &poll.opening,
+            election: &poll.election,
+            rules: &rules,
+            roll: Totals {
+                parking_counts: false,
+                with_parking: participation.entitled,
+                without_parking: participation.entitled,
+            },
+            participation,
+            people: &people,
+            area: &area,
+            paper: &sheet,
+            history: &history,
+            files: files.map(|(name, bytes)| (name.to_owned(), Digest::of(bytes))).into(),
         },
-        participation,
-        people: &people,
-        area: &area,
-        paper: &sheet,
-        history: &history,
-        files: files.map(|(name, bytes)| (name.to_owned(), Digest::of(bytes))).into(),
-    })
+        &items(),
+        &[],
+    )
     .unwrap();
     let signed = certificate.sign(&key(3)).unwrap();
-    assert_eq!(certificate::check(&signed, &key(3).verifying_key(), &certificate), Ok(()));
+    assert_eq!(certificate.faults(&signed, &key(3).verifying_key()), []);
 
     let header = |document: &[u8]| {
         let header = text(document).split('.').next().unwrap();

@@ -234,11 +234,6 @@ impl<W: Write> Pair<W> {
         &self.election
     }
 
-    /// Whether both lists have this credential.
-    pub fn lists(&self, credential: &Encoding) -> bool {
-        self.people.credentials.find(credential).is_some()
-    }
-
     /// Verifies and appends a trustee's shares of both tallies. Neither is appended unless both are
     /// valid.
     pub fn share(

@@ -4,7 +4,7 @@ use chacha20::ChaCha20Rng;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{
-    Agenda, Candidate, CommitteeItem, Item, MatterItem, Package, Scope, Secrecy,
+    Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, Scope, Secrecy,
 };
 use yepiao_election::roll::{
     AreaBasis, Counting, HolderRow, Identity, IdentityKind, Roll, RollFault, UnitAddress, UnitUse,
@@ -89,7 +89,7 @@ pub(super) fn roll(
 }
 
 /// The agenda items.
-fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
+fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<AgendaItem> {
     let candidate = |i: u32| Candidate {
         name: format!("{} 号 {}", i.saturating_add(1), generate_name(i)),
         building: format!("{} 栋", i.rem_euclid(5).saturating_add(1)),
@@ -103,7 +103,7 @@ fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
 
     let seats = u16::try_from(plan.seats).unwrap_or(u16::MAX);
     let committee = (plan.candidates > 0).then(|| {
-        Item::Committee(CommitteeItem {
+        AgendaItem::Committee(CommitteeItem {
             title: format!("选举业主委员会委员（最多选 {} 人）", plan.seats),
             text: String::new(),
             // A full committee has an odd number of seats from 5 to 11. Any other number is treated
@@ -122,13 +122,15 @@ fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
 
     let matter = |i: u32| {
         let known = usize::try_from(i).ok().and_then(|i| MATTERS.get(i)).copied();
-        Item::Matter(MatterItem {
+        AgendaItem::Matter(AgendaMatter {
             title: known.map_or_else(
                 || format!("是否同意事项 {}", i.saturating_add(1)),
                 |(text, _)| text.to_owned(),
             ),
             subject: known.map_or(Subject::OtherMajor, |(_, subject)| subject),
             text: "模拟的事项，没有全文。".to_owned(),
+            amount: None,
+            annexes: Vec::new(),
         })
     };
 
@@ -137,21 +139,20 @@ fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
 
 /// The announced package.
 pub(super) fn package(plan: &Plan, rules: &RuleSet, roll: Digest) -> Agenda {
-    let package = Package {
-        version: 1,
+    Agenda {
+        version: 3,
         community: "湖光示范小区".to_owned(),
         title: NAME.to_owned(),
         text: "模拟表决，不是真实的选举".to_owned(),
         items: build_agenda_items(plan, rules),
         rules: rules.digest(),
         roll,
-    };
-    Agenda {
-        version: 3,
+        extent: Vec::new(),
+        annexes: Vec::new(),
+        follows: None,
         paper_only: Some(false),
         ballot: Some(Secrecy::Secret),
         participation_visible: Some(false),
-        ..package.into()
     }
 }
 

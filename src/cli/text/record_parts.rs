@@ -4,27 +4,26 @@ use yepiao_election::certificate::{CertificateFault, DecideFault, Difference};
 use yepiao_election::channels::check::ChannelsFault;
 use yepiao_election::channels::line::{LineFault, LineProblem, MAX_ATTESTORS, MAX_NAME};
 use yepiao_election::channels::turnout::TurnoutFault;
-use yepiao_election::json::JsonFault;
 use yepiao_election::jws::JwsFault;
 use yepiao_election::log::note::NoteKeyFault;
 use yepiao_election::log::opening::{Named, OpeningFault};
 use yepiao_election::outcome::OutcomeFault;
-use yepiao_election::package::{AgendaProblem, PackageFault, PackageProblem};
+use yepiao_election::package::{AgendaFault, AgendaProblem, PackageProblem};
 use yepiao_election::paper::check::PaperFault;
 
 use super::{Chinese, nth};
 
-impl Chinese for PackageFault {
+impl Chinese for AgendaFault {
     fn zh(&self) -> String {
         match self {
-            Self::Json(fault @ JsonFault::Shape { path, reason }) => {
-                match AgendaProblem::from_reason(reason).map(|problem| problem.words()) {
-                    Some([chinese, _]) => format!("{path}：{chinese}"),
-                    None => fault.zh(),
-                }
-            }
             Self::Json(fault) => fault.zh(),
-            Self::At { path, problem } => format!("{path}：{}", problem.zh()),
+            Self::At { path, problem: AgendaProblem::Package(problem) } => {
+                format!("{path}：{}", problem.zh())
+            }
+            Self::At { path, problem } => {
+                let [chinese, _] = problem.words();
+                format!("{path}：{chinese}")
+            }
         }
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::json;
 use yepiao::crypto::hash::Digest;
 use yepiao::election::package::{
-    Agenda, Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope,
+    Agenda, AgendaItem, Candidate, CommitteeItem, CommitteeVote, Scope,
 };
 
 pub(super) const CANDIDATES: [&str; 3] = ["赵一", "钱二", "孙三"];
@@ -13,7 +13,7 @@ pub(super) const ELECTION_CHOICES: [&[usize]; 7] =
     [&[0, 1], &[0, 2], &[0, 2], &[0, 1], &[1, 2], &[0], &[1, 2]];
 
 /// Sets up an election for two seats and one alternate.
-pub(super) fn election(package: &mut Package) {
+pub(super) fn election(package: &mut Agenda) {
     let candidate = |name: &str| Candidate {
         name: name.into(),
         building: "1栋".into(),
@@ -24,7 +24,7 @@ pub(super) fn election(package: &mut Package) {
         plans: "公开账目".into(),
         photo: None,
     };
-    package.items = vec![Item::Committee(CommitteeItem {
+    package.items = vec![AgendaItem::Committee(CommitteeItem {
         title: "补选业主委员会委员".into(),
         text: String::new(),
         scope: Scope::Vacancies,

@@ -59,7 +59,6 @@ fn option_wins_with_the_required_majority_or_goes_to_a_run_off() {
     let bundle = build(setup());
     let audited = bundle.audit();
     assert_eq!(failed_checks(&audited), Vec::<String>::new());
-    assert_eq!(audited.report.outcome, None);
 
     let [DecisionItem::Choice(repair), DecisionItem::Choice(rebuilding), _] =
         &audited.decision.as_ref().unwrap().items[..]

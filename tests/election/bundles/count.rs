@@ -6,7 +6,7 @@ use yepiao::crypto::group::{Encoding, Point, Scalar};
 use yepiao::crypto::hash::Digest;
 use yepiao::crypto::proof::Proof;
 use yepiao::election::ballot::check::check;
-use yepiao::election::certificate::{DecisionItem, ItemResult};
+use yepiao::election::certificate::DecisionItem;
 use yepiao::election::log::closing::{Closing, Statement};
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::record::files;
@@ -141,8 +141,8 @@ fn strong_proof_detects_a_forged_decryption() {
     assert!(audited.report.archives.iter().all(yepiao::election::audit::Report::is_valid));
     assert_eq!(crate::bundles::scenario::failed_checks(&audited), ["strong"]);
 
-    let outcome = audited.report.outcome.unwrap();
-    let [ItemResult::Matter(matter)] = outcome.items.as_slice() else { panic!() };
+    let outcome = audited.decision.unwrap();
+    let [DecisionItem::Matter(matter)] = outcome.items.as_slice() else { panic!() };
     assert_eq!(
         [0, 1].map(|option| matter.options[option].electronic.people),
         [1, 4],

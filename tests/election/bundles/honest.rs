@@ -2,7 +2,7 @@
 
 use std::io::Cursor;
 
-use yepiao::election::certificate::ItemResult;
+use yepiao::election::certificate::DecisionItem;
 use yepiao::election::log::leaf::{Entry, State};
 use yepiao::election::outcome::MatterVerdict;
 use yepiao::election::record::{Record, RecordComparison, RecordStage, compare, files};
@@ -49,8 +49,8 @@ fn audit_does_not_compute_unpublished_totals() {
 fn outcome_matches_the_votes_cast() {
     let world = World::new();
     let audited = Scenario::honest(&world).build().audit();
-    let outcome = audited.report.outcome.unwrap();
-    let [ItemResult::Matter(matter)] = outcome.items.as_slice() else {
+    let outcome = audited.decision.unwrap();
+    let [DecisionItem::Matter(matter)] = outcome.items.as_slice() else {
         panic!("{:?}", outcome.items)
     };
 

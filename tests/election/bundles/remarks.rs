@@ -130,7 +130,7 @@ fn reports_a_separate_tally_when_non_voters_count_towards_the_majority() {
     assert!(sentences[1].contains("同意 6 人"), "{sentences:?}");
 
     // The second tally does not affect the result or the certificate.
-    let certificate = report.outcome.unwrap();
+    let certificate = bundle.audit().decision.unwrap();
     assert!(!format!("{:?}", certificate.items).contains("另计"));
 
     let workspace = Workspace::with(&[("record.zip", &bundle.zip())]);

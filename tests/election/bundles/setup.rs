@@ -3,7 +3,9 @@
 use yepiao::crypto::hash::Digest;
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::log::opening::Opening;
-use yepiao::election::package::{Candidate, CommitteeItem, CommitteeVote, Item, Package, Scope};
+use yepiao::election::package::{
+    Agenda, AgendaItem, Candidate, CommitteeItem, CommitteeVote, Scope,
+};
 use yepiao::election::record::files;
 use yepiao::election::rules::BuiltIn;
 
@@ -206,7 +208,7 @@ const DAY: u64 = 86_400_000;
 
 /// Sets up an election with one candidate. Voters answer for, against or abstain, so the ballot has
 /// the same shape as the default proposal's.
-fn elect(package: &mut Package, scope: Scope, seats: u16) {
+fn elect(package: &mut Agenda, scope: Scope, seats: u16) {
     let candidate = Candidate {
         name: "王小明".into(),
         building: "1 栋".into(),
@@ -217,7 +219,7 @@ fn elect(package: &mut Package, scope: Scope, seats: u16) {
         plans: "公开账目".into(),
         photo: None,
     };
-    package.items = vec![Item::Committee(CommitteeItem {
+    package.items = vec![AgendaItem::Committee(CommitteeItem {
         title: "选举业主委员会".into(),
         text: String::new(),
         scope,
@@ -232,7 +234,7 @@ const EACH: (&str, &str) = ("value = \"up_to_seats\"", "value = \"each\"");
 
 #[test]
 fn rejects_extension_that_the_rules_do_not_allow() {
-    let election: fn(&mut Package) = |package| elect(package, Scope::Vacancies, 1);
+    let election: fn(&mut Agenda) = |package| elect(package, Scope::Vacancies, 1);
     let longest: fn(&mut Opening) = |opening| opening.closing.extend_until = Some(END + 15 * DAY);
     let longer: fn(&mut Opening) =
         |opening| opening.closing.extend_until = Some(END + 15 * DAY + 1);
@@ -275,7 +277,7 @@ fn rejects_extension_that_the_rules_do_not_allow() {
 #[test]
 fn rejects_small_committee_for_a_large_community() {
     let plain = "small_households = 0, small_seats = 0";
-    let package: fn(&mut Package) = |package| elect(package, Scope::Whole, 3);
+    let package: fn(&mut Agenda) = |package| elect(package, Scope::Whole, 3);
     for (small, expected) in [
         ("small_households = 8, small_seats = 3", &[][..]),
         ("small_households = 7, small_seats = 3", &["package"]),

@@ -1,6 +1,6 @@
 //! Records of an election in which a candidate was struck off after the announcement.
 
-use yepiao::election::certificate::{CommitteeResult, ItemResult};
+use yepiao::election::certificate::{CommitteeResult, DecisionItem};
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::outcome::CommitteeVerdict;
 use yepiao::election::record::files;
@@ -48,8 +48,7 @@ fn scenario<'w>(world: &'w World, strikes: &[Strike], time: Option<u64>) -> Scen
 fn result(bundle: &Bundle) -> CommitteeResult {
     let audited = bundle.audit();
     assert_eq!(crate::bundles::scenario::failed_checks(&audited), Vec::<String>::new());
-    let [ItemResult::Committee(result)] = &audited.report.outcome.as_ref().unwrap().items[..]
-    else {
+    let [DecisionItem::Committee(result)] = &audited.decision.as_ref().unwrap().items[..] else {
         panic!()
     };
     result.clone()

@@ -16,7 +16,7 @@ use yepiao::election::log::opening::{Cosigner, Credentials, Keys, Maker, Opening
 use yepiao::election::log::rules::{Rules, Schedule};
 use yepiao::election::outcome::Subject;
 use yepiao::election::package::Agenda;
-use yepiao::election::package::{Item, MatterItem, Package};
+use yepiao::election::package::{Agenda, AgendaItem, AgendaMatter};
 use yepiao::election::parameters::{Election, Parameters};
 use yepiao::election::participants::ceremony::{
     Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey,
@@ -75,7 +75,7 @@ pub(crate) struct Setup {
     pub(crate) rules: Vec<(&'static str, &'static str)>,
     pub(crate) decryptors: Decryptors,
     /// Changes the package before its digest is added to the opening.
-    pub(crate) package: fn(&mut Package),
+    pub(crate) package: fn(&mut Agenda),
     /// Changes the version 2 fields, after `package` has run.
     pub(crate) agenda: fn(&mut Agenda),
     /// Changes the masked roll before its digest is added to the opening.
@@ -120,12 +120,14 @@ impl World {
         (setup.roll)(&mut roll);
         let salted = full.digest(&[7; 32]).unwrap();
 
-        let matter = Item::Matter(MatterItem {
+        let matter = AgendaItem::Matter(AgendaMatter {
             title: "是否同意选聘物业服务企业".into(),
             subject: Subject::PropertyCompany,
             text: "合同全文".into(),
+            amount: None,
+            annexes: Vec::new(),
         });
-        let mut package = Package {
+        let mut package = Agenda {
             version: 1,
             community: "湖光小区".into(),
             title: "湖光小区业主大会".into(),
@@ -133,9 +135,14 @@ impl World {
             items: vec![matter],
             rules: rules.digest(),
             roll: salted,
+            extent: Vec::new(),
+            annexes: Vec::new(),
+            follows: None,
+            paper_only: None,
+            ballot: None,
+            participation_visible: None,
         };
         (setup.package)(&mut package);
-        let mut package = Agenda::from(package);
         (setup.agenda)(&mut package);
         package.version = package.least_version();
 

@@ -4,7 +4,7 @@ use jiff::civil::Date;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::json::JsonFault;
 use yepiao_election::log::opening::Opening;
-use yepiao_election::package::{Agenda, AgendaFault, Package, PackageFault};
+use yepiao_election::package::{Agenda, AgendaFault};
 use yepiao_election::rules::RuleSet;
 
 use super::Phase;
@@ -122,25 +122,6 @@ pub enum Action {
 }
 
 impl Action {
-    /// The action's stable identifier.
-    pub const fn word(&self) -> &'static str {
-        match self {
-            Self::PublishRoll { .. } => "publish_roll",
-            Self::OpenNomination { .. } => "open_nomination",
-            Self::PublishCandidates { .. } => "publish_candidates",
-            Self::Announce { .. } => "announce",
-            Self::Open { .. } => "open",
-            Self::Extend { .. } => "extend",
-            Self::Close => "close",
-            Self::Count { .. } => "count",
-            Self::PublishResult { .. } => "publish_result",
-            Self::MakeFinal { .. } => "make_final",
-            Self::File => "file",
-            Self::GoBack { .. } => "go_back",
-            Self::Cancel { .. } => "cancel",
-        }
-    }
-
     /// The reason, for actions that need one.
     pub fn reason(&self) -> Option<&str> {
         match self {
@@ -168,15 +149,7 @@ pub struct CheckedPackage {
 
 impl CheckedPackage {
     /// Validates the package and checks it against the rules.
-    pub fn of(package: &Package, rules: &RuleSet) -> Result<Self, PackageFault> {
-        // Check the package before converting it, because `Agenda` would also accept version 2.
-        package.check_rules(rules)?;
-        package.check()?;
-        Ok(Self::from_agenda(&package.into(), rules)?)
-    }
-
-    /// Like [`Self::of`], for a package of either version.
-    pub fn from_agenda(package: &Agenda, rules: &RuleSet) -> Result<Self, AgendaFault> {
+    pub fn of(package: &Agenda, rules: &RuleSet) -> Result<Self, AgendaFault> {
         package.check_rules(rules)?;
         Ok(Self {
             digest: package.digest()?,

@@ -39,7 +39,7 @@ impl Course {
     ) -> Result<Vec<Override>, CourseRefusal> {
         let reasons = LegalPeriod::ALL.map(|period| (period, "?".to_owned())).into();
         let act = Act { override_reason: None, ..act.clone() };
-        let next = self.apply_with(
+        let next = self.apply(
             &act,
             &PeriodEvidence { notices: evidence.notices.clone(), reasons },
             rules,

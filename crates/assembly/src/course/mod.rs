@@ -177,13 +177,9 @@ impl Course {
         }
     }
 
-    /// Performs `act` and returns the next state. The act's reason can waive at most one period.
-    pub fn apply(&self, act: &Act, rules: &RuleSet) -> Result<Self, CourseRefusal> {
-        self.apply_with(act, &PeriodEvidence::default(), rules)
-    }
-
-    /// Like [`Self::apply`], with posting records and a reason for each waived period.
-    pub fn apply_with(
+    /// Performs `act` and returns the next state. `evidence` has the posting records and a reason for
+    /// each waived period. The act's own reason can waive at most one.
+    pub fn apply(
         &self,
         act: &Act,
         evidence: &PeriodEvidence,

@@ -38,18 +38,13 @@ pub struct Outlook {
 
 impl Course {
     /// Finds the obstacles to `act`, assuming that no period is waived.
-    pub fn outlook(&self, act: &Act, rules: &RuleSet) -> Outlook {
-        self.outlook_with(act, &NoticeRecords::new(), rules)
-    }
-
-    /// Like [`Self::outlook`], with posting records.
-    pub fn outlook_with(&self, act: &Act, notices: &NoticeRecords, rules: &RuleSet) -> Outlook {
+    pub fn outlook(&self, act: &Act, notices: &NoticeRecords, rules: &RuleSet) -> Outlook {
         let evidence = PeriodEvidence { notices: notices.clone(), ..PeriodEvidence::default() };
         let mut act = Act { override_reason: None, ..act.clone() };
         let mut obstacles: Vec<Obstacle> = Vec::new();
 
         for _ in 0..MAX_ATTEMPTS {
-            let refusal = match self.apply_with(&act, &evidence, rules) {
+            let refusal = match self.apply(&act, &evidence, rules) {
                 Ok(_) => return Outlook { obstacles, earliest: Some(act) },
                 Err(refusal) => refusal,
             };

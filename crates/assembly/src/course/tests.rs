@@ -110,7 +110,7 @@ fn normal_steps() -> Vec<(Act, Phase)> {
 }
 
 fn refused(course: &Course, act: &Act) -> CourseRefusal {
-    course.apply(act, &rules()).unwrap_err()
+    course.apply(act, &PeriodEvidence::default(), &rules()).unwrap_err()
 }
 
 /// A poll advanced normally to `phase`. For `Cancelled`, a cancelled draft.
@@ -118,14 +118,18 @@ fn at(phase: Phase) -> Course {
     let mut course = Course::draft(day("03-01"));
     if phase == Phase::Cancelled {
         return course
-            .apply(&chair(day("03-02"), Action::Cancel { reason: "重做".into() }), &rules())
+            .apply(
+                &chair(day("03-02"), Action::Cancel { reason: "重做".into() }),
+                &PeriodEvidence::default(),
+                &rules(),
+            )
             .unwrap();
     }
     for (act, _) in normal_steps() {
         if course.phase() == phase {
             break;
         }
-        course = course.apply(&act, &rules()).unwrap();
+        course = course.apply(&act, &PeriodEvidence::default(), &rules()).unwrap();
     }
     assert_eq!(course.phase(), phase);
     course
@@ -135,7 +139,7 @@ fn at(phase: Phase) -> Course {
 fn an_election_goes_from_draft_to_filed() {
     let mut course = Course::draft(day("03-01"));
     for (act, phase) in normal_steps() {
-        course = course.apply(&act, &rules()).unwrap();
+        course = course.apply(&act, &PeriodEvidence::default(), &rules()).unwrap();
         assert_eq!(course.phase(), phase);
     }
 
@@ -149,8 +153,9 @@ fn an_election_goes_from_draft_to_filed() {
 
 #[test]
 fn a_poll_without_an_election_skips_the_candidates() {
-    let course =
-        at(Phase::RollPublished).apply(&chair(day("03-16"), announce(None)), &rules()).unwrap();
+    let course = at(Phase::RollPublished)
+        .apply(&chair(day("03-16"), announce(None)), &PeriodEvidence::default(), &rules())
+        .unwrap();
     assert_eq!(course.phase(), Phase::Announced);
 
     // An election cannot skip nominations, and published candidates cannot be omitted.
@@ -220,7 +225,8 @@ fn each_state_allows_only_its_own_transitions() {
         assert_eq!(row.len(), actions.len());
         for ((at, action), letter) in actions.into_iter().zip(row.chars()) {
             let act = chair(at, action);
-            let next = course.apply(&act, &rules()).map(|next| next.phase());
+            let next =
+                course.apply(&act, &PeriodEvidence::default(), &rules()).map(|next| next.phase());
             let wanted = match (letter, &act.action) {
                 // These states allow going back, but the target must be an earlier state.
                 ('.', Action::GoBack { .. })
@@ -254,16 +260,24 @@ fn transitions_require_an_authorised_actor() {
             .into_iter()
             .take(index)
             .fold(Course::draft(day("03-01")), |course, (act, _)| {
-                course.apply(&act, &rules()).unwrap()
+                course.apply(&act, &PeriodEvidence::default(), &rules()).unwrap()
             });
         for role in Role::ALL {
             let other = Act { by: Actor::Person(role), ..act.clone() };
             let may = role == Role::Chair
                 || role == Role::Teller && matches!(act.action, Action::Count { .. });
-            assert_eq!(before.apply(&other, &rules()).is_ok(), may, "{role:?} {act:?}");
+            assert_eq!(
+                before.apply(&other, &PeriodEvidence::default(), &rules()).is_ok(),
+                may,
+                "{role:?} {act:?}"
+            );
         }
 
-        let by_time = before.apply(&Act { by: Actor::Schedule, ..act.clone() }, &rules());
+        let by_time = before.apply(
+            &Act { by: Actor::Schedule, ..act.clone() },
+            &PeriodEvidence::default(),
+            &rules(),
+        );
         let timed = matches!(
             act.action,
             Action::Open { .. } | Action::Close | Action::Count { .. } | Action::MakeFinal { .. }
@@ -289,7 +303,7 @@ fn periods_end_at_midnight_of_their_last_day() {
         refused(&course, &act(midnight - 1)),
         CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, last_day }
     );
-    assert!(course.apply(&act(midnight), &rules()).is_ok());
+    assert!(course.apply(&act(midnight), &PeriodEvidence::default(), &rules()).is_ok());
 
     // The notice of 1 April: fifteen days end on Thursday the 16th; the 17th is the first day of
     // voting.
@@ -318,13 +332,17 @@ fn periods_end_at_midnight_of_their_last_day() {
         panic!()
     };
     assert_eq!(last_day.to_string(), "2026-04-16");
-    assert!(course.apply(&announce(first), &rules()).is_ok());
+    assert!(course.apply(&announce(first), &PeriodEvidence::default(), &rules()).is_ok());
 }
 
 #[test]
 fn republishing_a_changed_list_restarts_its_display_period() {
     let course = at(Phase::CandidatesPublished)
-        .apply(&chair(day("03-30"), publish_candidates("changed")), &rules())
+        .apply(
+            &chair(day("03-30"), publish_candidates("changed")),
+            &PeriodEvidence::default(),
+            &rules(),
+        )
         .unwrap();
     assert_eq!(course.version(), 2);
     let act = chair(day("04-01"), announce(Some("changed")));
@@ -339,7 +357,9 @@ fn republishing_a_changed_list_restarts_its_display_period() {
     );
 
     let corrected = Action::PublishRoll { roll: digest("corrected"), waiting_rows: 0 };
-    let course = at(Phase::RollPublished).apply(&chair(day("03-12"), corrected), &rules()).unwrap();
+    let course = at(Phase::RollPublished)
+        .apply(&chair(day("03-12"), corrected), &PeriodEvidence::default(), &rules())
+        .unwrap();
     let act = chair(day("03-16"), Action::OpenNomination { objections: Objections::default() });
     assert!(matches!(
         refused(&course, &act),
@@ -347,15 +367,18 @@ fn republishing_a_changed_list_restarts_its_display_period() {
     ));
 
     let back = |to| chair(day("03-24"), Action::GoBack { to, reason: "漏了 3 栋".into() });
-    let course =
-        at(Phase::CandidatesPublished).apply(&back(Phase::RollPublished), &rules()).unwrap();
+    let course = at(Phase::CandidatesPublished)
+        .apply(&back(Phase::RollPublished), &PeriodEvidence::default(), &rules())
+        .unwrap();
     assert_eq!((course.version(), course.candidates()), (2, None));
     let act = chair(day("03-30"), Action::OpenNomination { objections: Objections::default() });
     assert!(matches!(
         refused(&course, &act),
         CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, .. }
     ));
-    let course = at(Phase::CandidatesPublished).apply(&back(Phase::Draft), &rules()).unwrap();
+    let course = at(Phase::CandidatesPublished)
+        .apply(&back(Phase::Draft), &PeriodEvidence::default(), &rules())
+        .unwrap();
     assert_eq!((course.roll(), course.rules()), (None, None));
 }
 
@@ -544,7 +567,7 @@ fn each_unmet_precondition_returns_its_error() {
 
     let other = RuleSet::parse(BuiltIn::JilinChangchun.text().as_bytes()).unwrap();
     assert_eq!(
-        at(Phase::RollPublished).apply(&normal_steps()[1].0, &other),
+        at(Phase::RollPublished).apply(&normal_steps()[1].0, &PeriodEvidence::default(), &other),
         Err(CourseRefusal::OtherRules)
     );
 }
@@ -561,9 +584,12 @@ fn opening_requires_the_full_notice_period_or_a_waiver() {
         refused(&announced, &late(day(OPENS))),
         CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day }
     );
-    assert!(announced.apply(&late(day("04-22")), &rules()).is_ok());
+    assert!(announced.apply(&late(day("04-22")), &PeriodEvidence::default(), &rules()).is_ok());
     let hurried = Act { override_reason: Some("2 栋公告栏维修".into()), ..late(day(OPENS)) };
-    assert_eq!(announced.apply(&hurried, &rules()).unwrap().overrides().len(), 1);
+    assert_eq!(
+        announced.apply(&hurried, &PeriodEvidence::default(), &rules()).unwrap().overrides().len(),
+        1
+    );
 
     // A period that was waived in the announcement needs no second reason.
     let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates"))
@@ -574,25 +600,35 @@ fn opening_requires_the_full_notice_period_or_a_waiver() {
     let closes = day("04-20");
     let soon = Action::Announce { package, frozen_roll, objections, opens, closes };
     let soon = Act { override_reason: Some("临时会议".into()), ..chair(day("04-01"), soon) };
-    let announced = at(Phase::CandidatesPublished).apply(&soon, &rules()).unwrap();
+    let announced =
+        at(Phase::CandidatesPublished).apply(&soon, &PeriodEvidence::default(), &rules()).unwrap();
     let opening = OpeningSummary { closes, extend_until: None, ..opening() };
     let open =
         chair(opens, Action::Open { opening: Some(opening), notice_since: Some(day("04-01")) });
-    assert_eq!(announced.apply(&open, &rules()).unwrap().overrides().len(), 1);
+    assert_eq!(
+        announced.apply(&open, &PeriodEvidence::default(), &rules()).unwrap().overrides().len(),
+        1
+    );
 }
 
 #[test]
 fn voting_can_be_extended_once_if_the_opening_and_rules_allow_it() {
     let open = at(Phase::Open);
     let extend = |at, until| chair(at, Action::Extend { until });
-    let longer = open.apply(&extend(day(CLOSES) - 1, day("05-20")), &rules()).unwrap();
+    let longer = open
+        .apply(&extend(day(CLOSES) - 1, day("05-20")), &PeriodEvidence::default(), &rules())
+        .unwrap();
     assert_eq!((longer.phase(), longer.ends()), (Phase::Open, Some(day("05-20"))));
     assert_eq!(
         refused(&longer, &extend(day("05-11"), day("05-22"))),
         CourseRefusal::ExtendedBefore
     );
     assert_eq!(refused(&longer, &chair(day(CLOSES), Action::Close)), CourseRefusal::TooEarly);
-    assert!(longer.apply(&chair(day("05-20"), Action::Close), &rules()).is_ok());
+    assert!(
+        longer
+            .apply(&chair(day("05-20"), Action::Close), &PeriodEvidence::default(), &rules())
+            .is_ok()
+    );
 
     // If the opening allows no extension, the rule set cannot grant one.
     let act = chair(
@@ -602,7 +638,7 @@ fn voting_can_be_extended_once_if_the_opening_and_rules_allow_it() {
             notice_since: Some(day("04-02")),
         },
     );
-    let fixed = at(Phase::Announced).apply(&act, &rules()).unwrap();
+    let fixed = at(Phase::Announced).apply(&act, &PeriodEvidence::default(), &rules()).unwrap();
     assert_eq!(refused(&fixed, &extend(day("05-01"), day("05-20"))), CourseRefusal::NoExtension);
 
     // Shenzhen does not allow elections to be extended.
@@ -615,10 +651,10 @@ fn voting_can_be_extended_once_if_the_opening_and_rules_allow_it() {
         chair(day(OPENS), Action::Open { opening: Some(opening), notice_since: Some(day("04-02")) })
     };
     assert_eq!(
-        course.apply(&opened(opening().extend_until), &shenzhen),
+        course.apply(&opened(opening().extend_until), &PeriodEvidence::default(), &shenzhen),
         Err(CourseRefusal::OpeningDiffers("extension"))
     );
-    assert!(course.apply(&opened(None), &shenzhen).is_ok());
+    assert!(course.apply(&opened(None), &PeriodEvidence::default(), &shenzhen).is_ok());
 }
 
 #[test]
@@ -641,7 +677,7 @@ fn waiving_a_period_requires_the_chair_and_a_public_reason() {
     let hurried = Act { override_reason: Some("x".into()), ..by_time };
     assert_eq!(refused(&at(Phase::Published), &hurried), CourseRefusal::WrongRole);
 
-    let next = course.apply(&act, &rules()).unwrap();
+    let next = course.apply(&act, &PeriodEvidence::default(), &rules()).unwrap();
     let midnight = day("03-09") + 14 * HOUR_MS;
     let reason = "街道要求提前".to_owned();
     assert_eq!(
@@ -650,7 +686,7 @@ fn waiving_a_period_requires_the_chair_and_a_public_reason() {
     );
     // An unnecessary waiver is not recorded.
     act.at = day("03-16");
-    assert_eq!(course.apply(&act, &rules()).unwrap().overrides(), []);
+    assert_eq!(course.apply(&act, &PeriodEvidence::default(), &rules()).unwrap().overrides(), []);
 
     // A reason can waive only a legal period, not the closing time.
     let mut early = chair(day(CLOSES) - 1, Action::Close);
@@ -662,7 +698,7 @@ fn waiving_a_period_requires_the_chair_and_a_public_reason() {
 fn overdue_actions_succeed_and_are_recorded_as_late() {
     let course = at(Phase::Counted);
     let act = chair(day("05-20"), Action::PublishResult { certificate: digest("certificate") });
-    let late = course.apply(&act, &rules()).unwrap();
+    let late = course.apply(&act, &PeriodEvidence::default(), &rules()).unwrap();
     assert_eq!(
         late.late().iter().map(|late| late.period).collect::<Vec<_>>(),
         [LegalPeriod::ResultPublish]
@@ -670,8 +706,21 @@ fn overdue_actions_succeed_and_are_recorded_as_late() {
 
     // 30 days from 11 May: 10 June.
     let course = at(Phase::Final);
-    assert_eq!(course.apply(&chair(day("06-10"), Action::File), &rules()).unwrap().late(), []);
-    assert_eq!(course.apply(&chair(day("06-11"), Action::File), &rules()).unwrap().late().len(), 1);
+    assert_eq!(
+        course
+            .apply(&chair(day("06-10"), Action::File), &PeriodEvidence::default(), &rules())
+            .unwrap()
+            .late(),
+        []
+    );
+    assert_eq!(
+        course
+            .apply(&chair(day("06-11"), Action::File), &PeriodEvidence::default(), &rules())
+            .unwrap()
+            .late()
+            .len(),
+        1
+    );
 }
 
 #[test]
@@ -682,7 +731,9 @@ fn lateness_is_not_recorded_when_holidays_are_unknown() {
     stored["counted"]["at"] = day("12-30").into();
     let course: Course = serde_json::from_value(stored).unwrap();
     let publish = |at| chair(at, Action::PublishResult { certificate: digest("certificate") });
-    let published = course.apply(&publish(day("12-30") + 4 * DAY_MS), &rules()).unwrap();
+    let published = course
+        .apply(&publish(day("12-30") + 4 * DAY_MS), &PeriodEvidence::default(), &rules())
+        .unwrap();
     assert_eq!((published.phase(), published.late()), (Phase::Published, &[][..]));
 }
 
@@ -694,7 +745,8 @@ fn a_poll_can_continue_with_a_reason_when_holidays_are_unknown() {
     // Publish in the last week covered by the holiday table.
     let published = calendar.end_of(Date::new(unknown - 1, 12, 28).unwrap()).unwrap();
     let mut act = chair(published, publish_roll());
-    let course = Course::draft(day("03-01")).apply(&act, &rules).unwrap();
+    let course =
+        Course::draft(day("03-01")).apply(&act, &PeriodEvidence::default(), &rules).unwrap();
     act.action = Action::OpenNomination { objections: Objections::default() };
     act.at += 30 * DAY_MS;
 
@@ -703,11 +755,22 @@ fn a_poll_can_continue_with_a_reason_when_holidays_are_unknown() {
     assert!(refusal.words(Language::Chinese).contains(&format!("{unknown} 年的放假安排")));
 
     act.override_reason = Some("规则缺节假日表，已公示 30 天".into());
-    assert_eq!(course.apply(&act, &rules).unwrap().phase(), Phase::Nominating);
+    assert_eq!(
+        course.apply(&act, &PeriodEvidence::default(), &rules).unwrap().phase(),
+        Phase::Nominating
+    );
 
     // A December result can still be filed in January.
     let course = at(Phase::Final);
-    assert!(course.apply(&chair(published + 30 * DAY_MS, Action::File), &rules).is_ok());
+    assert!(
+        course
+            .apply(
+                &chair(published + 30 * DAY_MS, Action::File),
+                &PeriodEvidence::default(),
+                &rules
+            )
+            .is_ok()
+    );
 }
 
 #[cfg(feature = "service")]
@@ -718,14 +781,18 @@ fn cancellable_states_match_the_web_app() {
 
     for phase in Phase::ALL {
         let case = cases.iter().find(|case| case["state"] == phase.word()).unwrap();
-        assert_eq!(case["is_cancellable"], at(phase).apply(&act, &rules()).is_ok(), "{case}");
+        assert_eq!(
+            case["is_cancellable"],
+            at(phase).apply(&act, &PeriodEvidence::default(), &rules()).is_ok(),
+            "{case}"
+        );
     }
 }
 
 #[test]
 fn a_poll_can_be_cancelled_until_it_is_counted() {
     let act = chair(day("05-11"), Action::Cancel { reason: "名册遗漏 6 栋".into() });
-    let course = at(Phase::Closed).apply(&act, &rules()).unwrap();
+    let course = at(Phase::Closed).apply(&act, &PeriodEvidence::default(), &rules()).unwrap();
     assert_eq!((course.phase(), course.cancelled()), (Phase::Cancelled, Some("名册遗漏 6 栋")));
     assert_eq!(course.phase().logged(), Some(State::Cancelled));
     assert_eq!(refused(&at(Phase::Counted), &act).code(), "wrong_state");

@@ -18,13 +18,9 @@ pub struct PeriodDates {
 }
 
 impl Course {
-    /// Every period that has begun, in the order in which they begin.
-    pub fn timetable(&self, rules: &RuleSet) -> Vec<PeriodDates> {
-        self.timetable_with(&NoticeRecords::new(), rules)
-    }
-
-    /// Like [`Self::timetable`], with posting records for periods that no step has checked yet.
-    pub fn timetable_with(&self, notices: &NoticeRecords, rules: &RuleSet) -> Vec<PeriodDates> {
+    /// Every period that has begun, in the order in which they begin. `notices` has the posting
+    /// records for periods that no step has checked yet.
+    pub fn timetable(&self, notices: &NoticeRecords, rules: &RuleSet) -> Vec<PeriodDates> {
         let rules = rules.rules();
         let calendar = &rules.calendar.value;
         let posted_at = |period| match notices.get(&period) {

@@ -48,31 +48,6 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// The reason as shown to the nominee, in Chinese and English.
-    pub const fn words(self) -> [&'static str; 2] {
-        match self {
-            Self::NotAnOwner => ["不是本小区业主", "not an owner here"],
-            Self::NoFullCapacity => ["不具有完全民事行为能力", "without full legal capacity"],
-            Self::ServesPropertyCompany => {
-                ["在本小区物业企业任职", "works for the property company"]
-            }
-            Self::OwesPropertyFee => ["欠缴物业费", "owes property fees"],
-            Self::OwesMaintenanceFund => ["欠缴维修资金", "owes maintenance fund contributions"],
-            Self::IllegalBuilding => ["有违法搭建未改正", "has not removed an illegal structure"],
-            Self::DishonestOrConvicted => [
-                "有失信或刑事记录",
-                "is on the courts' list of defaulters or has a criminal record",
-            ],
-            Self::UntrueStatement => ["报名陈述不属实", "made a false statement"],
-            Self::ConflictOfOffice => [
-                "仍是本次表决的负责人、成员，或担任监票、计票、上门工作",
-                "is on the staff for this vote",
-            ],
-            Self::ObjectionUpheld => ["公示异议成立", "an objection was upheld"],
-            Self::LocalRule => ["不符合议事规则或地方规定", "excluded by local rule"],
-        }
-    }
-
     /// Whether the reason needs a note that says what was found.
     const fn needs_note(self) -> bool {
         matches!(self, Self::UntrueStatement | Self::ObjectionUpheld | Self::LocalRule)

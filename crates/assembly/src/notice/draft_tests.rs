@@ -3,13 +3,13 @@
 use jiff::civil::date;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{
-    Agenda, CommitteeItem, CommitteeVote, Item, MatterItem, Package, Scope,
+    Agenda, AgendaItem, AgendaMatter, CommitteeItem, CommitteeVote, Scope,
 };
 use yepiao_election::rules::{BuiltIn, RuleSet};
 
 use super::draft::{Facts, GAP, draft, names, window};
 use super::*;
-use crate::course::{Act, Action, Actor, CheckedPackage, Course, Objections};
+use crate::course::{Act, Action, Actor, CheckedPackage, Course, Objections, PeriodEvidence};
 use crate::role::Role;
 
 fn time(text: &str) -> i64 {
@@ -18,7 +18,7 @@ fn time(text: &str) -> i64 {
 
 struct World {
     rules: RuleSet,
-    package: Package,
+    package: Agenda,
     course: Course,
     now: i64,
 }
@@ -27,19 +27,27 @@ impl World {
     /// A draft on the first of March.
     fn new() -> Self {
         let rules = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap();
-        let matter = MatterItem {
+        let matter = AgendaMatter {
             subject: Subject::PropertyCompany,
             title: "是否选聘绿园物业".into(),
             text: String::new(),
+            amount: None,
+            annexes: Vec::new(),
         };
-        let package = Package {
+        let package = Agenda {
             version: 1,
             community: "湖光小区".into(),
             title: "2026年业主大会".into(),
             text: String::new(),
-            items: vec![Item::Matter(matter)],
+            items: vec![AgendaItem::Matter(matter)],
             rules: rules.digest(),
             roll: Digest::of(b"roll"),
+            extent: Vec::new(),
+            annexes: Vec::new(),
+            follows: None,
+            paper_only: None,
+            ballot: None,
+            participation_visible: None,
         };
         let now = time("2026-03-01T10:00:00+08:00");
         Self { rules, package, course: Course::draft(now), now }
@@ -53,7 +61,7 @@ impl World {
             action,
             override_reason: Some("不等".into()),
         };
-        self.course = self.course.apply(&act, &self.rules).unwrap();
+        self.course = self.course.apply(&act, &PeriodEvidence::default(), &self.rules).unwrap();
     }
 
     fn announced() -> Self {
@@ -84,7 +92,7 @@ impl World {
     }
 
     fn agenda(&self) -> Agenda {
-        (&self.package).into()
+        self.package.clone()
     }
 
     fn facts<'f>(&'f self, agenda: &'f Agenda) -> Facts<'f> {
@@ -185,7 +193,7 @@ fn the_call_for_candidates_mentions_a_by_election() {
             vote,
             candidates: Vec::new(),
         };
-        world.package.items = vec![Item::Committee(item)];
+        world.package.items = vec![AgendaItem::Committee(item)];
         let call = world.draft(Kind::CallForCandidates).unwrap();
         assert!(part(&call, Part::Matter).starts_with(opening), "{call:?}");
     }
@@ -230,7 +238,7 @@ fn namesakes_are_labelled_as_on_the_ballot() {
         candidates,
     };
     let labels = election.labels().join("、");
-    world.package.items.insert(0, Item::Committee(election));
+    world.package.items.insert(0, AgendaItem::Committee(election));
 
     let meeting = world.draft(Kind::Meeting).unwrap();
     assert!(
@@ -238,7 +246,7 @@ fn namesakes_are_labelled_as_on_the_ballot() {
             && labels != "张伟、张伟"
     );
     assert_eq!(
-        draft::candidates(&(&world.package).into()),
+        draft::candidates(&world.package),
         "1. 张伟（3栋），60-69 岁\n2. 张伟（5栋），60-69 岁"
     );
     assert!(

@@ -27,7 +27,7 @@ use jiff::civil::Date;
 pub use kind::{Kind, Part};
 pub use known::{Known, OwnerAccess};
 use serde::{Deserialize, Serialize};
-pub use words::{counting_words, silence_words};
+pub use words::silence_words;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::jcs::{from_jcs, to_jcs};
 use yepiao_election::text::{TextFault, check_line, check_text};

@@ -2,7 +2,7 @@
 
 use jiff::civil::date;
 use yepiao_election::outcome::{Language, Subject};
-use yepiao_election::package::{Item, MatterItem, Package};
+use yepiao_election::package::{Agenda, AgendaItem, AgendaMatter};
 use yepiao_election::rules::{BuiltIn, NonResponse, RuleSet};
 
 use super::period::{PeriodFault, check, last_day};
@@ -158,9 +158,15 @@ fn a_notice_counts_as_posted_once_it_is_displayed_at_every_location() {
 #[test]
 fn counting_rules_state_the_majority_for_each_item() {
     let item = |subject, title: &str| {
-        Item::Matter(MatterItem { subject, title: title.into(), text: String::new() })
+        AgendaItem::Matter(AgendaMatter {
+            subject,
+            title: title.into(),
+            text: String::new(),
+            amount: None,
+            annexes: Vec::new(),
+        })
     };
-    let package = Package {
+    let package = Agenda {
         version: 1,
         community: "湖光示范小区".into(),
         title: "业主大会".into(),
@@ -171,15 +177,23 @@ fn counting_rules_state_the_majority_for_each_item() {
         ],
         rules: rules().digest(),
         roll: Digest::of(b"roll"),
+        extent: Vec::new(),
+        annexes: Vec::new(),
+        follows: None,
+        paper_only: None,
+        ballot: None,
+        participation_visible: None,
     };
 
     assert_eq!(
-        counting_words(Language::Chinese, &package),
+        words::describe_counting(Language::Chinese, &package),
         "按人数和专有部分面积分别计算。须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。\n\
          是否选聘绿园物业：须经参与表决面积过半数且人数过半数同意。\n\
          是否续筹维修资金：须经参与表决面积四分之三以上且人数四分之三以上同意。"
     );
-    assert!(counting_words(Language::English, &package).contains("at least three quarters"));
+    assert!(
+        words::describe_counting(Language::English, &package).contains("at least three quarters")
+    );
     assert!(silence_words(Language::Chinese, NonResponse::FollowsMajority).contains("单独公布"));
     assert!(!silence_words(Language::Chinese, NonResponse::NotParticipating).contains("多数"));
 }

@@ -1,7 +1,7 @@
 //! A notice's legally significant sentences: the counting rules and the effect of not voting.
 
 use yepiao_election::outcome::{Language, Majority};
-use yepiao_election::package::{Agenda, AgendaItem, CommitteeItem, Package};
+use yepiao_election::package::{Agenda, AgendaItem, CommitteeItem};
 use yepiao_election::rules::{Formation, NonResponse, Ranking, Rules, TieRule};
 
 use super::choice::describe_winning_majority;
@@ -9,11 +9,6 @@ use super::choice::describe_winning_majority;
 const QUORUM: &str = "须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。";
 
 /// Describes the quorum and the majority that each item needs (民法典 278).
-pub fn counting_words(language: Language, package: &Package) -> String {
-    describe_counting(language, &package.into())
-}
-
-/// [`counting_words`] for a package of either version.
 pub(super) fn describe_counting(language: Language, package: &Agenda) -> String {
     let mut text = match language {
         Language::Chinese => format!("按人数和专有部分面积分别计算。{QUORUM}"),

@@ -206,11 +206,6 @@ impl Report {
             |result: &CheckResult| matches!(result.status, Status::Failed | Status::Impossible);
         self.stage != Stage::Nothing && !self.checks.iter().any(wrong)
     }
-
-    /// One check's outcome.
-    pub fn of(&self, check: Check) -> Option<&CheckResult> {
-        self.checks.iter().find(|result| result.check == check)
-    }
 }
 
 /// The findings of one check while the audit runs.

@@ -1,38 +1,10 @@
 //! The fields of a certificate. Areas are in units of 0.01 m², and positions are zero-based.
 
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use crate::channels::turnout::Participation;
 use crate::outcome::{CommitteeReading, Majority, MatterReading, Readings, Subject, Turnout};
-use crate::roll;
 use crate::weight::Weight;
-
-/// The payload of a certificate.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Certificate {
-    /// The election's fingerprint φ.
-    pub phi: String,
-    /// The poll's uuid.
-    pub uuid: String,
-    /// Name of the log.
-    pub origin: String,
-    /// SHA-256 of every file of the record by its name, except certificate, README and manifest.
-    pub files: BTreeMap<String, Digest>,
-    /// SHA-256 of `rules.toml`.
-    pub rules: Digest,
-    /// The size of the electorate, with and without parking spaces.
-    pub roll: roll::Totals,
-    /// The turnout by channel.
-    pub participation: Participation,
-    /// The outcome of each item, in the order of the package.
-    pub items: Vec<ItemResult>,
-    /// The closing checkpoint that the trustees signed. It covers the log up to the paper tally
-    /// sheet (protocol.md Part I, 7).
-    pub checkpoint: Head,
-}
 
 /// A log checkpoint.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,16 +13,6 @@ pub struct Head {
     pub size: u64,
     /// The Merkle root.
     pub root: Digest,
-}
-
-/// The result of an agenda item. `type` is `committee` or `matter`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[serde(tag = "type", rename_all = "snake_case")]
-pub enum ItemResult {
-    /// An election.
-    Committee(CommitteeResult),
-    /// A proposal.
-    Matter(MatterResult),
 }
 
 /// An item's turnout by channel. Assisted ballots are decrypted together with the other electronic

@@ -7,7 +7,7 @@ use super::content::{
     Candidate, CommitteeResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel,
 };
 use super::decision::{ChoiceResult, DecisionItem};
-use super::items::{CountedChoice, CountedItem};
+use super::items::{CountedItem, Kind};
 use crate::channels::turnout::Participation;
 use crate::outcome::{
     Choice, ChoiceReading, Committee, CommitteeReading, CommitteeVotes, Language, Matter,
@@ -17,39 +17,10 @@ use crate::outcome::{
 };
 use crate::paper::{QuestionTotals, Sheet};
 use crate::parameters::Question;
-use crate::rules::BlankBallots;
+use crate::rules::{BlankBallots, Ranking};
 use crate::strike::Strike;
 use crate::tally::ElectionResult;
 use crate::weight::Weight;
-
-/// An agenda item, reduced to the data needed for counting.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Item {
-    /// The title from the package.
-    pub title: String,
-    /// The question, and the rules that decide it.
-    pub kind: Kind,
-}
-
-/// A committee election or a proposal.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Kind {
-    /// The election of a committee.
-    Committee {
-        /// Seats and rules.
-        committee: Committee,
-        /// The names shown on the ballot, in the published order.
-        candidates: Vec<String>,
-        /// If true, each candidate has a separate for/against/abstain question. Otherwise there is
-        /// one question, in which voters choose up to one candidate per seat.
-        each: bool,
-    },
-    /// A proposal, with a single for/against/abstain question.
-    Matter {
-        /// One of the nine subjects in Article 278 of the Civil Code.
-        subject: Subject,
-    },
-}
 
 /// The answers for, against and abstain, in ballot order (protocol.md Part I, 3).
 const STANDARD_ANSWERS: [&str; 3] = ["同意", "反对", "弃权"];
@@ -125,12 +96,9 @@ pub(super) fn decide(
     let mut results = Vec::with_capacity(items.len());
     let mut next = 0_usize;
     for (at, item) in items.iter().enumerate() {
-        let count = match item {
-            CountedItem::Plain(Item {
-                kind: Kind::Committee { candidates, each: true, .. },
-                ..
-            }) => candidates.len(),
-            CountedItem::Plain(_) | CountedItem::Choice(_) => 1,
+        let count = match &item.kind {
+            Kind::Committee { candidates, each: true, .. } => candidates.len(),
+            _ => 1,
         };
         let questions = next..next.saturating_add(count);
         next = questions.end;
@@ -169,18 +137,17 @@ pub(super) fn decide(
 fn matches_item(item: &CountedItem, asked: &Question) -> bool {
     let max = usize::try_from(asked.max).unwrap_or(usize::MAX);
     let takes_one = !asked.allows_blank() && asked.min == 1 && asked.max == 1;
-    match item {
-        CountedItem::Plain(Item {
-            kind: Kind::Committee { committee, candidates, each: false },
-            ..
-        }) => {
+    match &item.kind {
+        Kind::Committee { committee, candidates, each: false } => {
             // With fewer candidates than seats, `max` may be anywhere between the two counts.
             let max_is_valid =
                 (committee.seats.min(candidates.len())..=committee.seats).contains(&max);
             asked.answers == *candidates && asked.allows_blank() && asked.min == 1 && max_is_valid
         }
-        CountedItem::Plain(_) => asked.answers == STANDARD_ANSWERS && takes_one,
-        CountedItem::Choice(choice) => asked.answers == choice.answers && takes_one,
+        Kind::Committee { .. } | Kind::Matter { .. } => {
+            asked.answers == STANDARD_ANSWERS && takes_one
+        }
+        Kind::Choice { answers, .. } => asked.answers == *answers && takes_one,
     }
 }
 
@@ -240,23 +207,19 @@ fn decide_item(
     blank: BlankBallots,
     struck: &[&Strike],
 ) -> Result<DecisionItem, ItemError> {
-    match (item, answers) {
-        (
-            CountedItem::Plain(
-                item @ Item { kind: Kind::Committee { committee, candidates, each }, .. },
-            ),
-            _,
-        ) => {
+    match (&item.kind, answers) {
+        (Kind::Committee { committee, candidates, each }, _) => {
             let (turnout, options) = votes_in_favour(answers, candidates, *each)?;
             Ok(DecisionItem::Committee(decide_committee(
                 item, committee, *each, turnout, options, struck,
             )?))
         }
-        (CountedItem::Plain(Item { title, kind: Kind::Matter { subject } }), [answers]) => {
-            Ok(DecisionItem::Matter(decide_matter(title, *subject, answers, blank)?))
+        (Kind::Matter { subject }, [answers]) => {
+            Ok(DecisionItem::Matter(decide_matter(&item.title, *subject, answers, blank)?))
         }
-        (CountedItem::Choice(choice), [answers]) => {
-            Ok(DecisionItem::Choice(decide_choice(choice, answers, blank)?))
+        (Kind::Choice { subject, answers: names, run_off }, [answers]) => {
+            let result = decide_choice(&item.title, *subject, names, *run_off, answers, blank)?;
+            Ok(DecisionItem::Choice(result))
         }
         _ => Err(ItemError::Shape),
     }
@@ -356,32 +319,33 @@ fn decide_matter(
 }
 
 fn decide_choice(
-    item: &CountedChoice,
+    title: &str,
+    subject: Subject,
+    names: &[String],
+    ranking: Option<Ranking>,
     answers: &Answers,
     blank: BlankBallots,
 ) -> Result<ChoiceResult, ItemError> {
     check_sums(answers)?;
-    let options =
-        item.answers.iter().zip(&answers.options).map(|(name, votes)| option(name, *votes));
+    let options = names.iter().zip(&answers.options).map(|(name, votes)| option(name, *votes));
     let options = options.collect::<Result<Vec<_>, _>>()?;
     let turnout = turnout(answers)?;
 
-    let majority = item.subject.majority();
+    let majority = subject.majority();
     let votes: Vec<Weight> = options.iter().map(|option| option.both).collect();
-    let Choice { readings, .. } =
-        Choice::decide(majority, item.run_off, turnout.both, &votes, blank)?;
+    let Choice { readings, .. } = Choice::decide(majority, ranking, turnout.both, &votes, blank)?;
 
-    let named: Vec<(&str, Weight)> = item.answers.iter().map(String::as_str).zip(votes).collect();
+    let named: Vec<(&str, Weight)> = names.iter().map(String::as_str).zip(votes).collect();
     let sentences = sentences(&readings, blank, |language, reading: &ChoiceReading| {
         let mut lines =
             vec![participation_sentence(language, reading.took_part, turnout.both.total)];
-        lines.extend(choice_sentences(language, &item.title, majority, &named, reading));
+        lines.extend(choice_sentences(language, title, majority, &named, reading));
         lines
     });
 
     Ok(ChoiceResult {
-        title: item.title.clone(),
-        subject: item.subject,
+        title: title.to_owned(),
+        subject,
         majority,
         turnout,
         winner: candidates_at(&options, readings.by_rule.winner.as_slice()).pop(),
@@ -400,7 +364,7 @@ fn candidates_at(options: &[OptionTotals], positions: &[usize]) -> Vec<Candidate
 }
 
 fn decide_committee(
-    item: &Item,
+    item: &CountedItem,
     committee: &Committee,
     each: bool,
     turnout: TurnoutByChannel,

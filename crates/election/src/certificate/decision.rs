@@ -1,4 +1,4 @@
-//! The certificate type that supports both package versions.
+//! A certificate and the results of its items.
 
 use std::collections::BTreeMap;
 
@@ -6,18 +6,15 @@ use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
 use super::content::{
-    Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals,
-    Sentence, TurnoutByChannel,
+    Candidate, CommitteeResult, Head, MatterResult, OptionTotals, Sentence, TurnoutByChannel,
 };
 use crate::channels::turnout::Participation;
 use crate::outcome::{ChoiceReading, Majority, Readings, Subject};
 use crate::package::Part;
 use crate::roll;
 
-/// The payload of a certificate. Unless it has a multiple-choice item or a limited scope, it
-/// serialises exactly like a [`Certificate`].
+/// The payload of a certificate.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Decision {
     /// The election's fingerprint φ.
     pub phi: String,
@@ -57,7 +54,6 @@ pub enum DecisionItem {
 
 /// The result of a multiple-choice item.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ChoiceResult {
     /// The title from the package.
     pub title: String,
@@ -80,44 +76,6 @@ pub struct ChoiceResult {
     pub run_off: Vec<Candidate>,
     /// Sentences stating whether the quorum was met, the outcome and the votes for each option.
     pub sentences: Vec<Sentence>,
-}
-
-impl Decision {
-    /// Converts to a [`Certificate`]. Returns `None` if there is a multiple-choice item or a
-    /// limited scope.
-    pub fn to_certificate(&self) -> Option<Certificate> {
-        let Self {
-            phi,
-            uuid,
-            origin,
-            files,
-            rules,
-            extent,
-            roll,
-            participation,
-            items,
-            checkpoint,
-        } = self.clone();
-
-        let convert = |item| match item {
-            DecisionItem::Committee(result) => Some(ItemResult::Committee(result)),
-            DecisionItem::Matter(result) => Some(ItemResult::Matter(result)),
-            DecisionItem::Choice(_) => None,
-        };
-        let items = items.into_iter().map(convert).collect::<Option<_>>()?;
-
-        extent.is_empty().then_some(Certificate {
-            phi,
-            uuid,
-            origin,
-            files,
-            rules,
-            roll,
-            participation,
-            items,
-            checkpoint,
-        })
-    }
 }
 
 impl DecisionItem {
@@ -162,45 +120,6 @@ impl DecisionItem {
             Self::Committee(result) => &mut result.sentences,
             Self::Matter(result) => &mut result.sentences,
             Self::Choice(result) => &mut result.sentences,
-        }
-    }
-}
-
-impl From<Certificate> for Decision {
-    fn from(
-        Certificate {
-            phi,
-            uuid,
-            origin,
-            files,
-            rules,
-            roll,
-            participation,
-            items,
-            checkpoint
-        }: Certificate,
-    ) -> Self {
-        let items = items.into_iter().map(DecisionItem::from).collect();
-        Self {
-            phi,
-            uuid,
-            origin,
-            files,
-            rules,
-            extent: Vec::new(),
-            roll,
-            participation,
-            items,
-            checkpoint,
-        }
-    }
-}
-
-impl From<ItemResult> for DecisionItem {
-    fn from(result: ItemResult) -> Self {
-        match result {
-            ItemResult::Committee(result) => Self::Committee(result),
-            ItemResult::Matter(result) => Self::Matter(result),
         }
     }
 }

@@ -4,8 +4,9 @@
 //! Verification rebuilds the certificate and compares it, so older records need the exact wording
 //! that was signed.
 
-use super::content::{Certificate, CommitteeResult, ItemResult, MatterResult, Sentence};
+use super::content::{CommitteeResult, MatterResult, Sentence};
 use super::decide::sentences;
+use super::decision::{Decision, DecisionItem};
 use crate::outcome::{
     CommitteeReading, Language, MatterReading, Readings, candidate_sentence, committee_sentence,
     matter_in_figures, participation_in_figures, reading_label,
@@ -14,17 +15,23 @@ use crate::rules::BlankBallots;
 use crate::weight::Weight;
 
 /// Returns the certificate in the first release's wording, or `None` if that makes no difference.
-pub(super) fn with_legacy_wording(certificate: &Certificate) -> Option<Certificate> {
+pub(super) fn with_legacy_wording(certificate: &Decision) -> Option<Decision> {
+    // The first release had neither limited scopes nor choices between offers.
+    if !certificate.extent.is_empty() {
+        return None;
+    }
+
     let mut legacy = certificate.clone();
     for item in &mut legacy.items {
         match item {
-            ItemResult::Matter(result) => reword_matter(result),
+            DecisionItem::Matter(result) => reword_matter(result),
             // With non-zero turnout, the wording differs only for struck-off candidates, which the
             // first release did not support.
-            ItemResult::Committee(result) if has_zero_turnout(&result.readings) => {
+            DecisionItem::Committee(result) if has_zero_turnout(&result.readings) => {
                 reword_committee(result);
             }
-            ItemResult::Committee(_) => {}
+            DecisionItem::Committee(_) => {}
+            DecisionItem::Choice(_) => return None,
         }
     }
     (legacy != *certificate).then_some(legacy)

@@ -3,11 +3,9 @@
 //! This is the document that a court or authority keeps on file. It lists the digest of every file
 //! in the record, the electorate, the turnout, each item's totals by people, area and channel, and
 //! the outcome in the wording of the law. Every field is derived from the record's other files, so
-//! a verifier builds the same certificate ([`expected`]) and compares the two ([`check`]). Nothing
-//! in it has to be taken on trust, and verifiers read it only for this comparison.
-//!
-//! [`Decision`] supports both package versions. [`Certificate`] converts into it, but cannot
-//! represent multiple-choice items or a limited scope.
+//! a verifier builds the same certificate ([`Decision::of`]) and compares the two
+//! ([`Decision::faults`]). Nothing in it has to be taken on trust, and verifiers read it only for
+//! this comparison.
 
 mod compare;
 mod content;
@@ -25,12 +23,11 @@ use std::collections::BTreeMap;
 
 pub use compare::Difference;
 pub use content::{
-    Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals,
-    Sentence, TurnoutByChannel,
+    Candidate, CommitteeResult, Head, MatterResult, OptionTotals, Sentence, TurnoutByChannel,
 };
-pub use decide::{DecideFault, Item, Kind, Totals};
+pub use decide::{DecideFault, Totals};
 pub use decision::{ChoiceResult, Decision, DecisionItem};
-pub(crate) use items::CountedItem;
+pub use items::{CountedItem, Kind};
 pub(crate) use second_tally::follow_majorities;
 pub use second_tally::{SecondReading, SecondTallyItem, read_second_tally};
 use serde::Serialize;
@@ -55,32 +52,6 @@ use crate::strike::Strike;
 use crate::tally::ElectionResult;
 
 /// The parts of a record from which its certificate is computed, already checked.
-pub struct Parts<'a> {
-    /// The poll's opening statement.
-    pub opening: &'a Opening,
-    /// The election.
-    pub election: &'a Election,
-    /// The items, in the order of the package.
-    pub items: &'a [Item],
-    /// The rule set.
-    pub rules: &'a RuleSet,
-    /// The totals of the masked roll.
-    pub roll: roll::Totals,
-    /// The turnout.
-    pub participation: Participation,
-    /// The decrypted totals of `people.bel`.
-    pub people: &'a ElectionResult,
-    /// The decrypted totals of `area.bel`.
-    pub area: &'a ElectionResult,
-    /// The paper tally sheet.
-    pub paper: &'a Sheet,
-    /// The log.
-    pub history: &'a History,
-    /// Every file of the record by its name, except certificate, README and manifest.
-    pub files: BTreeMap<String, Digest>,
-}
-
-/// Like [`Parts`], but without the items, which [`Decision::of`] reads from the package.
 pub struct Sources<'a> {
     /// The poll's opening statement.
     pub opening: &'a Opening,
@@ -136,49 +107,8 @@ pub enum CertificateFault {
     Json(#[from] JsonFault),
 }
 
-/// The certificate of a record in which nobody was struck off.
-pub fn expected(parts: Parts<'_>) -> Result<Certificate, CertificateFault> {
-    expected_without(parts, &[])
-}
-
-/// Computes a record's certificate, excluding the struck-off candidates from the ranking.
-pub fn expected_without(
-    parts: Parts<'_>,
-    strikes: &[Strike],
-) -> Result<Certificate, CertificateFault> {
-    let Parts {
-        opening,
-        election,
-        items,
-        rules,
-        roll,
-        participation,
-        people,
-        area,
-        paper,
-        history,
-        files,
-    } = parts;
-    let sources = Sources {
-        opening,
-        election,
-        rules,
-        roll,
-        participation,
-        people,
-        area,
-        paper,
-        history,
-        files,
-    };
-
-    // The conversion to `Certificate` fails only for choice items, which `items` cannot contain.
-    Ok(decide_all(sources, &CountedItem::wrap(items), strikes)?
-        .to_certificate()
-        .ok_or(DecideFault::MoreQuestions)?)
-}
-
-fn decide_all(
+/// Computes the certificate of these items, for a poll of the whole community.
+pub fn decide_all(
     parts: Sources<'_>,
     items: &[CountedItem],
     strikes: &[Strike],
@@ -262,9 +192,7 @@ impl Decision {
     /// Checks that `bytes` are this certificate, signed by `key`. Returns the first difference in
     /// each top-level field.
     pub fn faults(&self, bytes: &[u8], key: &VerifyingKey) -> Vec<CertificateFault> {
-        let legacy = self
-            .to_certificate()
-            .and_then(|certificate| first_words::with_legacy_wording(&certificate));
+        let legacy = first_words::with_legacy_wording(self);
         find_differences(bytes, key, self, legacy).unwrap_or_else(|fault| vec![fault])
     }
 }
@@ -275,35 +203,12 @@ fn describe_scope(extent: &[Part]) -> Option<Sentence> {
         .then(|| Sentence { zh: describe(Language::Chinese), en: describe(Language::English) })
 }
 
-impl Certificate {
-    /// Signs the certificate. `key` must match the opening statement's `certificate` key.
-    pub fn sign(&self, key: &SigningKey) -> Result<Vec<u8>, JsonFault> {
-        Ok(jws::sign(Purpose::Certificate, key, self)?.into_bytes())
-    }
-}
-
-/// Checks that `bytes` contain the expected certificate, signed by `key`. Reports the first field
-/// that differs.
-pub fn check(
-    bytes: &[u8],
-    key: &VerifyingKey,
-    expected: &Certificate,
-) -> Result<(), CertificateFault> {
-    faults(bytes, key, expected).into_iter().next().map_or(Ok(()), Err)
-}
-
-/// Like [`check`], but returns the first difference in each top-level field. A wrong outcome and a
-/// wrong file list are therefore two faults.
-pub fn faults(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Vec<CertificateFault> {
-    Decision::from(expected.clone()).faults(bytes, key)
-}
-
 /// Compares a signed certificate with the `expected` payload. The `legacy` one is accepted too.
 pub(crate) fn find_differences(
     bytes: &[u8],
     key: &VerifyingKey,
     expected: &impl Serialize,
-    legacy: Option<Certificate>,
+    legacy: Option<Decision>,
 ) -> Result<Vec<CertificateFault>, CertificateFault> {
     let found = jws::payload(Purpose::Certificate, key, bytes).map_err(CertificateFault::Jws)?;
     let legacy = legacy.map(|legacy| to_jcs(&legacy)).transpose()?;

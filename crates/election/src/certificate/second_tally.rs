@@ -5,14 +5,13 @@
 //! show that each of these owners received a ballot and was warned about the effect of not voting.
 
 use super::content::Sentence;
-use super::decide::{Item, Kind};
 use super::decision::{Decision, DecisionItem};
-use super::items::CountedItem;
+use super::items::{CountedItem, Kind};
 use crate::outcome::{
     Choice, ChoiceReading, CommitteeReading, CommitteeVotes, Language, Matter, MatterReading,
     MatterVotes, OutcomeFault, candidate_sentence, choice_sentences, committee_sentence,
-    followed_choice, followed_committee_without, followed_matter, matter_sentence,
-    participation_sentence, reading_label, struck_sentence,
+    followed_choice, followed_committee, followed_matter, matter_sentence, participation_sentence,
+    reading_label, struck_sentence,
 };
 use crate::package::Agenda;
 use crate::rules::{BlankBallots, RuleSet};
@@ -71,11 +70,7 @@ pub(crate) fn follow_majorities(
         let sentences = reading
             .map(|reading| labelled(|language| describe(language, result, &reading, &struck)));
 
-        let title = match item {
-            CountedItem::Plain(item) => &item.title,
-            CountedItem::Choice(choice) => &choice.title,
-        };
-        Ok(SecondTallyItem { title: title.clone(), sentences: sentences.unwrap_or_default() })
+        Ok(SecondTallyItem { title: item.title.clone(), sentences: sentences.unwrap_or_default() })
     };
 
     items.iter().zip(results).enumerate().map(tally_item).collect()
@@ -92,22 +87,18 @@ fn follow(
     silent: Weight,
     blank: BlankBallots,
 ) -> Result<Option<SecondReading>, OutcomeFault> {
-    match (item, result) {
-        (
-            CountedItem::Plain(Item { kind: Kind::Committee { committee, .. }, .. }),
-            DecisionItem::Committee(result),
-        ) => {
+    match (&item.kind, result) {
+        (Kind::Committee { committee, .. }, DecisionItem::Committee(result)) => {
             let votes = CommitteeVotes {
                 turnout: result.turnout.both,
                 favour: result.options.iter().map(|option| option.both).collect(),
             };
             let positions: Vec<usize> = struck.iter().map(|strike| strike.candidate).collect();
 
-            let (votes, reading) =
-                followed_committee_without(committee, &votes, &positions, silent)?;
+            let (votes, reading) = followed_committee(committee, &votes, &positions, silent)?;
             Ok(Some(SecondReading::Committee(votes, reading)))
         }
-        (CountedItem::Plain(_), DecisionItem::Matter(result)) => {
+        (Kind::Matter { .. }, DecisionItem::Matter(result)) => {
             let [favour, against, abstain] = result.options.each_ref().map(|option| option.both);
             let votes = MatterVotes { turnout: result.turnout.both, favour, against, abstain };
             let matter = Matter::decide(result.majority, votes, blank)?;
@@ -115,7 +106,7 @@ fn follow(
             let followed = followed_matter(&matter, silent)?;
             Ok(followed.map(|(votes, reading)| SecondReading::Matter(votes, reading)))
         }
-        (CountedItem::Choice(_), DecisionItem::Choice(result)) => {
+        (Kind::Choice { .. }, DecisionItem::Choice(result)) => {
             let votes: Vec<Weight> = result.options.iter().map(|option| option.both).collect();
             let choice = Choice::decide(result.majority, None, result.turnout.both, &votes, blank)?;
 

@@ -31,7 +31,7 @@ fn key() -> SigningKey {
 struct Poll {
     opening: Opening,
     questions: Vec<Question>,
-    items: Vec<Item>,
+    items: Vec<CountedItem>,
     rules: RuleSet,
     roll: roll::Totals,
     participation: Participation,
@@ -60,11 +60,11 @@ fn counted(options: [u64; 3], valid: u64, blank: u64, invalid: u64) -> QuestionT
     }
 }
 
-fn matter(title: &str, subject: Subject) -> Item {
-    Item { title: title.into(), kind: Kind::Matter { subject } }
+fn matter(title: &str, subject: Subject) -> CountedItem {
+    CountedItem { title: title.into(), kind: Kind::Matter { subject } }
 }
 
-fn committee(each: bool) -> Item {
+fn committee(each: bool) -> CountedItem {
     let committee = Committee {
         seats: 2,
         least: 2,
@@ -73,7 +73,9 @@ fn committee(each: bool) -> Item {
         blank: BlankBallots::Participates,
     };
     let candidates = NAMES.map(str::to_owned).to_vec();
-    Item { title: "选举委员".into(), kind: Kind::Committee { committee, candidates, each } }
+    CountedItem {
+        title: "选举委员".into(), kind: Kind::Committee { committee, candidates, each }
+    }
 }
 
 /// A poll of ten owners: five vote online, one with assistance, three on paper and one not at all.
@@ -140,7 +142,7 @@ fn poll() -> Poll {
 }
 
 impl Poll {
-    fn expected(&self) -> Result<Certificate, CertificateFault> {
+    fn expected(&self) -> Result<Decision, CertificateFault> {
         let parameters = Parameters {
             version: 1,
             description: String::new(),
@@ -157,19 +159,22 @@ impl Poll {
             let row = |row: &Vec<u64>| row.iter().map(|number| Count(number * times)).collect();
             ElectionResult { result: self.result.iter().map(row).collect() }
         };
-        expected(Parts {
-            opening: &self.opening,
-            election: &Election::parse(&to_canonical(&parameters).unwrap()).unwrap(),
-            items: &self.items,
-            rules: &self.rules,
-            roll: self.roll,
-            participation: self.participation,
-            people: &result(1),
-            area: &result(100),
-            paper: &self.paper,
-            history: &self.history,
-            files: self.files.clone(),
-        })
+        decide_all(
+            Sources {
+                opening: &self.opening,
+                election: &Election::parse(&to_canonical(&parameters).unwrap()).unwrap(),
+                rules: &self.rules,
+                roll: self.roll,
+                participation: self.participation,
+                people: &result(1),
+                area: &result(100),
+                paper: &self.paper,
+                history: &self.history,
+                files: self.files.clone(),
+            },
+            &self.items,
+            &[],
+        )
     }
 
     fn fault(change: impl FnOnce(&mut Self)) -> CertificateFault {
@@ -179,12 +184,17 @@ impl Poll {
     }
 }
 
-fn certificate() -> Certificate {
+fn certificate() -> Decision {
     poll().expected().unwrap()
 }
 
 fn value() -> Value {
     serde_json::from_slice(&to_jcs(&certificate()).unwrap()).unwrap()
+}
+
+/// Returns the first fault of a signed certificate.
+fn check(bytes: &[u8], key: &VerifyingKey, expected: &Decision) -> Result<(), CertificateFault> {
+    expected.faults(bytes, key).into_iter().next().map_or(Ok(()), Err)
 }
 
 fn check_value(value: &Value) -> Result<(), CertificateFault> {
@@ -195,8 +205,11 @@ fn check_value(value: &Value) -> Result<(), CertificateFault> {
 #[test]
 fn certificate_lists_electronic_paper_and_combined_totals() {
     let certificate = certificate();
-    let [ItemResult::Committee(committee), ItemResult::Matter(hire), ItemResult::Matter(fund)] =
-        &certificate.items[..]
+    let [
+        DecisionItem::Committee(committee),
+        DecisionItem::Matter(hire),
+        DecisionItem::Matter(fund),
+    ] = &certificate.items[..]
     else {
         panic!("{certificate:?}")
     };
@@ -268,7 +281,9 @@ fn per_candidate_questions_are_counted_and_must_have_consistent_totals() {
         vec![counted([3, 0, 0], 3, 0, 0), counted([1, 1, 1], 3, 0, 0), counted([0, 0, 3], 3, 0, 0)];
 
     let certificate = poll.expected().unwrap();
-    let [ItemResult::Committee(result)] = &certificate.items[..] else { panic!("{certificate:?}") };
+    let [DecisionItem::Committee(result)] = &certificate.items[..] else {
+        panic!("{certificate:?}")
+    };
     let votes: Vec<Weight> = result.options.iter().map(|option| option.both).collect();
     assert_eq!(votes, [w(7), w(5), w(1)]);
     assert_eq!(
@@ -508,9 +523,9 @@ fn accepts_first_release_wording_when_nobody_voted() {
 
     let current = poll.expected().unwrap();
     let legacy = first_words::with_legacy_wording(&current).unwrap();
-    let outcome_sentence = |certificate: &Certificate| match &certificate.items[2] {
-        ItemResult::Matter(fund) => fund.sentences[1].zh.clone(),
-        ItemResult::Committee(_) => panic!("the third item is a matter"),
+    let outcome_sentence = |certificate: &Decision| match &certificate.items[2] {
+        DecisionItem::Matter(fund) => fund.sentences[1].zh.clone(),
+        _ => panic!("the third item is a matter"),
     };
     assert_eq!(
         outcome_sentence(&current),

@@ -4,7 +4,7 @@
 //! An archive alone cannot show that a ballot was left out, which is why the log exists. Every
 //! accepted ballot is logged before the voter gets a [`receipt`]. A [`checkpoint`] is published and
 //! cosigned during voting. After the close, the record contains the whole log, from which anyone
-//! can [`mod@derive`] both archives byte for byte. The [`opening`] fixes the voters, weights and
+//! can derive both archives byte for byte. The [`opening`] fixes the voters, weights and
 //! keys, and nothing is decrypted until the trustees have signed the [`closing`] statement.
 //!
 //! The log uses the C2SP formats so that existing witnesses and tools can monitor it. Only the
@@ -12,7 +12,6 @@
 
 pub mod checkpoint;
 pub mod closing;
-pub mod derive;
 mod history;
 pub mod leaf;
 pub mod loss;

@@ -71,62 +71,11 @@ pub fn root(leaf_hashes: &[Digest]) -> Digest {
     tree.root()
 }
 
-/// The proof that leaf `index` is in the tree over these leaves: the siblings from the leaf to the
-/// root, `PATH` of RFC 6962 section 2.1.1. `None` if there is no such leaf.
-pub fn inclusion_proof(leaf_hashes: &[Digest], index: u64) -> Option<Vec<Digest>> {
-    let index = usize::try_from(index).ok().filter(|index| *index < leaf_hashes.len())?;
-    let mut proof = Vec::new();
-    path(leaf_hashes, index, &mut proof);
-    Some(proof)
-}
-
-fn path(leaves: &[Digest], index: usize, proof: &mut Vec<Digest>) {
-    let Some((left, right)) = halves(leaves) else { return };
-    if let Some(index) = index.checked_sub(left.len()) {
-        path(right, index, proof);
-        proof.push(root(left));
-    } else {
-        path(left, index, proof);
-        proof.push(root(right));
-    }
-}
-
-/// Proves that the tree over the first `old_size` leaves is a prefix of the whole tree (`PROOF` in
-/// RFC 6962 section 2.1.2). Returns `None` if `old_size` is too large or is 0, since the empty tree
-/// is a prefix of every tree and has no proof.
-pub fn consistency_proof(leaf_hashes: &[Digest], old_size: u64) -> Option<Vec<Digest>> {
-    let old_size =
-        usize::try_from(old_size).ok().filter(|size| (1..=leaf_hashes.len()).contains(size))?;
-    let mut proof = Vec::new();
-    subproof(leaf_hashes, old_size, true, &mut proof);
-    Some(proof)
-}
-
-/// `SUBPROOF` from RFC 6962. `known` is true if this subtree starts at the first leaf, in which
-/// case the verifier already has the root of its old part.
-fn subproof(leaves: &[Digest], old_size: usize, known: bool, proof: &mut Vec<Digest>) {
-    let halves = halves(leaves).filter(|_| old_size < leaves.len());
-    match halves {
-        None if known => {}
-        None => proof.push(root(leaves)),
-        Some((left, right)) => match old_size.checked_sub(left.len()).filter(|rest| *rest > 0) {
-            None => {
-                subproof(left, old_size, known, proof);
-                proof.push(root(right));
-            }
-            Some(rest) => {
-                subproof(right, rest, false, proof);
-                proof.push(root(left));
-            }
-        },
-    }
-}
-
 /// A range of leaves whose root is one of the hashes in a proof.
 pub type Leaves = std::ops::Range<u64>;
 
-/// Returns the leaf ranges whose roots make up [`inclusion_proof`], in order. Use this when the
-/// leaves are not all in memory.
+/// Returns the leaf ranges whose roots prove that leaf `index` is in the tree: the siblings from the
+/// leaf to the root (`PATH` in RFC 6962 section 2.1.1). `None` if there is no such leaf.
 pub fn inclusion_ranges(index: u64, size: u64) -> Option<Vec<Leaves>> {
     if index >= size {
         return None;
@@ -144,7 +93,8 @@ pub fn inclusion_ranges(index: u64, size: u64) -> Option<Vec<Leaves>> {
     Some(siblings)
 }
 
-/// Returns the leaf ranges whose roots make up [`consistency_proof`], in order.
+/// Returns the leaf ranges whose roots prove that the first `old_size` leaves are a prefix of the
+/// tree (`PROOF` in RFC 6962 section 2.1.2). `None` if `old_size` is 0 or too large.
 pub fn consistency_ranges(old_size: u64, size: u64) -> Option<Vec<Leaves>> {
     if !(1..=size).contains(&old_size) {
         return None;
@@ -177,12 +127,6 @@ fn split_range(leaves: &Leaves) -> Option<(Leaves, Leaves)> {
     let last = leaves.end.checked_sub(leaves.start)?.checked_sub(1).filter(|last| *last > 0)?;
     let middle = leaves.start.saturating_add(1_u64.checked_shl(last.ilog2())?);
     Some((leaves.start..middle, middle..leaves.end))
-}
-
-/// Splits two or more leaves into the left and right subtrees.
-fn halves(leaves: &[Digest]) -> Option<(&[Digest], &[Digest])> {
-    let last = leaves.len().checked_sub(1).filter(|last| *last > 0)?;
-    leaves.split_at_checked(1_usize.checked_shl(last.ilog2())?)
 }
 
 /// Why a proof is refused.

@@ -19,20 +19,6 @@ pub struct CommitteeVotes {
     pub favour: Vec<Weight>,
 }
 
-impl CommitteeVotes {
-    /// Adds the paper totals to the electronic totals (protocol.md Part I section 13).
-    pub fn with_paper(&self, paper: &Self) -> Result<Self, OutcomeFault> {
-        if self.favour.len() != paper.favour.len() {
-            return Err(OutcomeFault::OtherItem);
-        }
-        let sums = self.favour.iter().zip(&paper.favour).map(|(a, b)| a.plus(*b));
-        Ok(Self {
-            turnout: self.turnout.with_paper(paper.turnout)?,
-            favour: sums.collect::<Option<_>>().ok_or(OutcomeFault::TooLarge)?,
-        })
-    }
-}
-
 /// Seats and rules of the committee.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Committee {

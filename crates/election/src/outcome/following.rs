@@ -71,18 +71,9 @@ pub fn followed_choice(
     Ok(Some((answers, reading)))
 }
 
-/// As [`followed_committee_without`], with nobody struck off.
-pub fn followed_committee(
-    committee: &Committee,
-    votes: &CommitteeVotes,
-    silent: Weight,
-) -> Result<(CommitteeVotes, CommitteeReading), OutcomeFault> {
-    followed_committee_without(committee, votes, &[], silent)
-}
-
 /// Adds the non-voters to the turnout and to each candidate with a majority of both people and
 /// area, then decides the election again.
-pub fn followed_committee_without(
+pub fn followed_committee(
     committee: &Committee,
     votes: &CommitteeVotes,
     struck: &[usize],

@@ -20,19 +20,6 @@ pub struct MatterVotes {
     pub abstain: Weight,
 }
 
-impl MatterVotes {
-    /// Adds the paper totals to the electronic totals (protocol.md Part I section 13).
-    pub fn with_paper(self, paper: Self) -> Result<Self, OutcomeFault> {
-        let add = |a: Weight, b: Weight| a.plus(b).ok_or(OutcomeFault::TooLarge);
-        Ok(Self {
-            turnout: self.turnout.with_paper(paper.turnout)?,
-            favour: add(self.favour, paper.favour)?,
-            against: add(self.against, paper.against)?,
-            abstain: add(self.abstain, paper.abstain)?,
-        })
-    }
-}
-
 /// The outcome of a matter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

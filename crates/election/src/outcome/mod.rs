@@ -28,12 +28,10 @@ pub use committee::{
     Committee, CommitteeReading, CommitteeVerdict, CommitteeVotes, Tie, choose_up_to_is_unreachable,
 };
 pub(crate) use committee::{Seating, Vacancies, compare as compare_ranks};
-pub use following::{
-    followed_choice, followed_committee, followed_committee_without, followed_matter,
-};
+pub use following::{followed_choice, followed_committee, followed_matter};
 pub use majority::{Approval, Both, Majority, Standing, Subject, least_participation};
 pub(crate) use majority::{participates, participation as compare_with_quorum};
-pub use material::{Disputed, material_to_candidate, material_to_choice, material_to_matter};
+pub use material::Disputed;
 pub use matter::{Matter, MatterReading, MatterVerdict, MatterVotes};
 pub(crate) use sentence::{
     ChoiceWording, describe_people, describe_weight, matter_in_figures, nobody_sentence,

@@ -4,10 +4,10 @@
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use super::item::{Candidate, CommitteeItem, Item, MatterItem};
+use super::item::{Candidate, CommitteeItem};
 use super::offer::{Annex, ChoiceItem};
 use super::scope::{Part, extent_covers};
-use super::{AgendaFault, MAX_BYTES, Package, PackageProblem, candidates_digest, check};
+use super::{AgendaFault, MAX_BYTES, PackageProblem, candidates_digest, check};
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
 use crate::log::opening::Opening;
@@ -193,21 +193,6 @@ impl Agenda {
         self.annexes.iter().chain(self.items.iter().flat_map(AgendaItem::annexes))
     }
 
-    /// Converts to a [`Package`], or returns `None` if version 2 is required.
-    pub fn to_package(&self) -> Option<Package> {
-        let Self { version, community, title, text, items, rules, roll, .. } = self.clone();
-        let items = items.iter().map(AgendaItem::to_item).collect::<Option<_>>()?;
-        (self.least_version() == 1).then_some(Package {
-            version,
-            community,
-            title,
-            text,
-            items,
-            rules,
-            roll,
-        })
-    }
-
     /// The elections with their positions among the items.
     pub(super) fn elections(&self) -> impl Iterator<Item = (usize, &CommitteeItem)> {
         self.items.iter().enumerate().filter_map(|(index, item)| match item {
@@ -273,19 +258,6 @@ impl AgendaItem {
         }
     }
 
-    /// Converts to an [`Item`], or returns `None` if version 2 is required.
-    pub fn to_item(&self) -> Option<Item> {
-        match self.clone() {
-            Self::Committee(election) => Some(Item::Committee(election)),
-            Self::Matter(AgendaMatter { subject, title, text, .. })
-                if self.find_newer_field().is_none() =>
-            {
-                Some(Item::Matter(MatterItem { subject, title, text }))
-            }
-            Self::Matter(_) | Self::Choice(_) => None,
-        }
-    }
-
     fn find_newer_field(&self) -> Option<&'static str> {
         match self {
             Self::Committee(_) => None,
@@ -303,52 +275,10 @@ fn find_used(fields: [(&'static str, bool); 3]) -> Option<&'static str> {
     fields.into_iter().find_map(|(name, is_used)| is_used.then_some(name))
 }
 
-pub(super) fn check_length(bytes: &[u8]) -> Result<(), AgendaFault> {
+fn check_length(bytes: &[u8]) -> Result<(), AgendaFault> {
     if bytes.len() > MAX_BYTES {
         Err(AgendaFault::at(".", PackageProblem::TooLong(MAX_BYTES)))
     } else {
         Ok(())
-    }
-}
-
-impl From<Package> for Agenda {
-    fn from(Package { version, community, title, text, items, rules, roll }: Package) -> Self {
-        let items = items.into_iter().map(AgendaItem::from).collect();
-        Self {
-            version,
-            community,
-            title,
-            text,
-            items,
-            rules,
-            roll,
-            extent: Vec::new(),
-            annexes: Vec::new(),
-            follows: None,
-            paper_only: None,
-            ballot: None,
-            participation_visible: None,
-        }
-    }
-}
-
-impl From<&Package> for Agenda {
-    fn from(package: &Package) -> Self {
-        package.clone().into()
-    }
-}
-
-impl From<Item> for AgendaItem {
-    fn from(item: Item) -> Self {
-        match item {
-            Item::Committee(election) => Self::Committee(election),
-            Item::Matter(MatterItem { subject, title, text }) => Self::Matter(AgendaMatter {
-                subject,
-                title,
-                text,
-                amount: None,
-                annexes: Vec::new(),
-            }),
-        }
     }
 }

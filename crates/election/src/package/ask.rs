@@ -1,7 +1,7 @@
 //! Makes the questions of the ballot from the announced items (protocol.md Part I section 3).
 
 use super::item::{Candidate, CommitteeItem, CommitteeVote};
-use super::{Agenda, AgendaItem, ChoiceItem, Package};
+use super::{Agenda, AgendaItem, ChoiceItem};
 use crate::parameters::Question;
 
 /// The answers "for", "against" and "abstain", in the order used on ballots and in totals.
@@ -11,28 +11,6 @@ pub const FAVOUR_AGAINST_ABSTAIN: [&str; 3] = ["同意", "反对", "弃权"];
 pub const NONE_ABSTAIN: [&str; 2] = ["都不同意", "弃权"];
 
 /// The item or candidate that a question of the ballot is about. All numbers count from 0.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum QuestionTopic {
-    /// Answers are the candidates of this item in their order; a blank vote is possible.
-    Committee {
-        /// The item.
-        item: usize,
-    },
-    /// A for, against or abstain vote on one candidate.
-    Candidate {
-        /// The item.
-        item: usize,
-        /// The candidate's position in the published list.
-        candidate: usize,
-    },
-    /// A for, against or abstain vote on a proposal.
-    Matter {
-        /// The item.
-        item: usize,
-    },
-}
-
-/// As [`QuestionTopic`], for a package of either version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AgendaTopic {
     /// Answers are the candidates of this item in their order; a blank vote is possible.
@@ -94,26 +72,6 @@ impl Agenda {
     /// The questions without their topics, as used in the election's `questions` field.
     pub fn questions(&self) -> Vec<Question> {
         self.asked().into_iter().map(|(_, question)| question).collect()
-    }
-}
-
-impl Package {
-    /// All questions in the order of the ballot, each with its topic.
-    pub fn asked(&self) -> Vec<(QuestionTopic, Question)> {
-        let convert = |(topic, question)| match topic {
-            AgendaTopic::Committee { item } => Some((QuestionTopic::Committee { item }, question)),
-            AgendaTopic::Candidate { item, candidate } => {
-                Some((QuestionTopic::Candidate { item, candidate }, question))
-            }
-            AgendaTopic::Matter { item } => Some((QuestionTopic::Matter { item }, question)),
-            AgendaTopic::Choice { .. } => None,
-        };
-        Agenda::from(self).asked().into_iter().filter_map(convert).collect()
-    }
-
-    /// The questions without their topics, as used in the election's `questions` field.
-    pub fn questions(&self) -> Vec<Question> {
-        Agenda::from(self).questions()
     }
 }
 

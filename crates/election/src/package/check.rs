@@ -4,7 +4,6 @@ use yepiao_crypto::hash::Digest;
 
 use super::item::{Candidate, CommitteeItem, CommitteeVote, Scope};
 use super::{Agenda, AgendaFault, AgendaItem, check_additions};
-use crate::json::JsonFault;
 use crate::log::opening::Opening;
 use crate::parameters::{MAX_BALLOT, Parameters};
 use crate::rules::RuleSet;
@@ -23,27 +22,10 @@ const STATEMENT: usize = 5_000;
 /// The maximum length of an item's full text, in characters.
 const TEXT: usize = 200_000;
 
-/// Why a package is invalid or does not match this poll.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum PackageFault {
-    /// Not the canonical JSON of a package.
-    #[error("{0}")]
-    Json(#[from] JsonFault),
-    /// A value that is not allowed.
-    #[error("{path}: {problem}")]
-    At {
-        /// The path of the value, such as `items[0].candidates[2].name`, or `.` for the whole
-        /// package.
-        path: String,
-        /// The fault.
-        problem: PackageProblem,
-    },
-}
-
 /// The reason that a value is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PackageProblem {
-    /// A version that this program, or this type, cannot read.
+    /// A version that this program cannot read.
     #[error("version {0} is not supported")]
     Version(u32),
     /// Too many bytes.

@@ -3,18 +3,8 @@
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use crate::outcome::{Committee, Subject};
+use crate::outcome::Committee;
 use crate::rules::{CandidateVote, Formation, Rules};
-
-/// One item. `type` is `committee` or `matter`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(tag = "type", rename_all = "snake_case")]
-pub enum Item {
-    /// The election of a committee 业主委员会, or of some of its members.
-    Committee(CommitteeItem),
-    /// A proposal on any other subject. Owners vote for, vote against or abstain.
-    Matter(MatterItem),
-}
 
 /// A committee election (民法典 278 (3)).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,18 +34,6 @@ pub enum Scope {
     Whole,
     /// A by-election (补选) for any number of vacant seats.
     Vacancies,
-}
-
-/// A matter (民法典 278 (1), (2), (4)-(9)). The majority follows from the subject.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct MatterItem {
-    /// The legal subject. It cannot be `Committee`.
-    pub subject: Subject,
-    /// The question as the ballot prints it.
-    pub title: String,
-    /// The full text, or empty.
-    pub text: String,
 }
 
 /// The rule set's `candidate_vote`, as the package writes it.

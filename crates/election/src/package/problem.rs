@@ -1,8 +1,8 @@
-//! Faults in a package of either version, with their stable codes and messages.
+//! Faults in a package, with their stable codes and messages.
 
 use std::fmt;
 
-use super::{PackageFault, PackageProblem};
+use super::PackageProblem;
 use crate::json::JsonFault;
 use crate::language::Text;
 
@@ -62,23 +62,6 @@ pub enum AgendaProblem {
 }
 
 impl AgendaProblem {
-    /// Every variant but `Package`.
-    const OF_VERSION_2: [Self; 13] = [
-        Self::NeedsVersion2,
-        Self::NeedlessVersion2,
-        Self::Version3,
-        Self::Offers,
-        Self::Cells,
-        Self::ReservedName,
-        Self::CommitteeAsChoice,
-        Self::Amount,
-        Self::EmptyAnnex,
-        Self::Overlap,
-        Self::WholeEstateOnly,
-        Self::Follows,
-        Self::OutsideExtent,
-    ];
-
     /// The stable code.
     pub fn code(&self) -> &'static str {
         self.describe().0
@@ -87,12 +70,6 @@ impl AgendaProblem {
     /// The message in Chinese and English.
     pub fn words(&self) -> [String; 2] {
         self.describe().1
-    }
-
-    /// Recovers the original problem from the `reason` of a [`JsonFault::Shape`], reversing the
-    /// conversion to [`PackageFault`].
-    pub fn from_reason(reason: &str) -> Option<Self> {
-        Self::OF_VERSION_2.into_iter().find(|problem| problem.to_string() == reason)
     }
 
     fn describe(&self) -> (&'static str, Text<String>) {
@@ -161,21 +138,5 @@ impl std::error::Error for AgendaProblem {}
 impl From<PackageProblem> for AgendaProblem {
     fn from(problem: PackageProblem) -> Self {
         Self::Package(problem)
-    }
-}
-
-/// [`PackageProblem`] cannot gain variants, so version 2 problems become [`JsonFault::Shape`] with
-/// the same path and message.
-impl From<AgendaFault> for PackageFault {
-    fn from(fault: AgendaFault) -> Self {
-        match fault {
-            AgendaFault::Json(fault) => Self::Json(fault),
-            AgendaFault::At { path, problem: AgendaProblem::Package(problem) } => {
-                Self::At { path, problem }
-            }
-            AgendaFault::At { path, problem } => {
-                Self::Json(JsonFault::Shape { path, reason: problem.to_string() })
-            }
-        }
     }
 }

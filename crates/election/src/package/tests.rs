@@ -1,8 +1,10 @@
 //! Tests package validation and the ballot questions generated from a package.
 
-use super::ask::QuestionTopic;
+use serde::Deserialize;
+
+use super::ask::AgendaTopic;
 use super::*;
-use crate::rules::{BuiltIn, Formation};
+use crate::rules::{BuiltIn, Formation, RuleSet};
 
 fn rules() -> RuleSet {
     RuleSet::parse(BuiltIn::JilinChangchun.text().as_bytes()).unwrap()
@@ -23,19 +25,25 @@ fn candidate(name: &str, building: &str) -> Candidate {
 
 /// A package with a five-seat election and proposals on the property company and the maintenance
 /// fund.
-fn package() -> Package {
+fn package() -> Agenda {
     let names = ["丁一", "王小明", "张伟", "张伟", "欧阳春", "赵丽", "钱进"];
     let buildings = ["1栋", "2栋", "3栋", "5栋", "2栋", "6栋", "7栋"];
     let matter = |subject, title: &str| {
-        Item::Matter(MatterItem { subject, title: title.into(), text: String::new() })
+        AgendaItem::Matter(AgendaMatter {
+            subject,
+            title: title.into(),
+            text: String::new(),
+            amount: None,
+            annexes: Vec::new(),
+        })
     };
-    Package {
+    Agenda {
         version: 1,
         community: "湖光示范小区".into(),
         title: "湖光示范小区第一次业主大会".into(),
         text: "书面和网上表决。".into(),
         items: vec![
-            Item::Committee(CommitteeItem {
+            AgendaItem::Committee(CommitteeItem {
                 title: "选举业主委员会委员".into(),
                 text: String::new(),
                 scope: Scope::Whole,
@@ -53,13 +61,19 @@ fn package() -> Package {
         ],
         rules: rules().digest(),
         roll: Digest::of(b"roll"),
+        extent: Vec::new(),
+        annexes: Vec::new(),
+        follows: None,
+        paper_only: None,
+        ballot: None,
+        participation_visible: None,
     }
 }
 
 /// The sample package, with `change` applied to its election.
-fn with_election(change: impl FnOnce(&mut CommitteeItem)) -> Package {
+fn with_election(change: impl FnOnce(&mut CommitteeItem)) -> Agenda {
     let mut package = package();
-    if let Some(Item::Committee(item)) = package.items.first_mut() {
+    if let Some(AgendaItem::Committee(item)) = package.items.first_mut() {
         change(item);
     }
     package
@@ -70,13 +84,13 @@ fn ballot_questions_match_the_announced_items() {
     let package = package();
     package.check_rules(&rules()).unwrap();
     let asked = package.asked();
-    let about: Vec<QuestionTopic> = asked.iter().map(|(about, _)| *about).collect();
+    let about: Vec<AgendaTopic> = asked.iter().map(|(about, _)| *about).collect();
     assert_eq!(
         about,
         [
-            QuestionTopic::Committee { item: 0 },
-            QuestionTopic::Matter { item: 1 },
-            QuestionTopic::Matter { item: 2 }
+            AgendaTopic::Committee { item: 0 },
+            AgendaTopic::Matter { item: 1 },
+            AgendaTopic::Matter { item: 2 }
         ]
     );
 
@@ -96,12 +110,12 @@ fn each_candidate_can_be_a_question_of_its_own() {
     let package = with_election(|item| item.vote = CommitteeVote::Each);
     let asked = package.asked();
     assert_eq!(asked.len(), 9);
-    assert_eq!(asked[3].0, QuestionTopic::Candidate { item: 0, candidate: 3 });
+    assert_eq!(asked[3].0, AgendaTopic::Candidate { item: 0, candidate: 3 });
     assert_eq!(asked[3].1.question, "选举业主委员会委员：张伟（5栋）");
     assert!(matches!(
         package.check_rules(&rules()),
         Err(
-            PackageFault::At { path, problem: PackageProblem::OtherVote }
+            AgendaFault::At { path, problem: AgendaProblem::Package(PackageProblem::OtherVote) }
         ) if path == "items[0].vote"
     ));
 }
@@ -116,7 +130,7 @@ fn choice_limit_is_capped_at_the_number_of_candidates() {
 fn packages_parse_only_in_canonical_form() {
     let package = package();
     let bytes = package.to_bytes().unwrap();
-    assert_eq!(Package::parse(&bytes).unwrap(), package);
+    assert_eq!(Agenda::parse(&bytes).unwrap(), package);
     assert_eq!(package.digest().unwrap(), Digest::of(&bytes));
 
     let text = String::from_utf8(bytes).unwrap();
@@ -130,7 +144,7 @@ fn packages_parse_only_in_canonical_form() {
     ] {
         let other = text.replacen(from, to, 1);
         assert_ne!(other, text, "{from}");
-        assert!(matches!(Package::parse(other.as_bytes()), Err(PackageFault::Json(_))), "{to}");
+        assert!(matches!(Agenda::parse(other.as_bytes()), Err(AgendaFault::Json(_))), "{to}");
     }
 
     // The order of candidates is part of what was announced.
@@ -140,7 +154,7 @@ fn packages_parse_only_in_canonical_form() {
 
 #[test]
 fn rejects_packages_that_would_make_a_misleading_ballot() {
-    let fault = |package: Package| package.check().unwrap_err().to_string();
+    let fault = |package: Agenda| package.check().unwrap_err().to_string();
     for (package, message) in [
         (
             with_election(|item| item.candidates.clear()),
@@ -172,7 +186,7 @@ fn rejects_packages_that_would_make_a_misleading_ballot() {
     }
 
     let mut matter = package();
-    if let Some(Item::Matter(item)) = matter.items.last_mut() {
+    if let Some(AgendaItem::Matter(item)) = matter.items.last_mut() {
         item.subject = crate::outcome::Subject::Committee;
     }
     assert_eq!(fault(matter), "items[2].subject: a proposal cannot be a committee election");
@@ -188,25 +202,25 @@ fn rejects_packages_that_would_make_a_misleading_ballot() {
     });
     huge.items = (0..40)
         .map(|n| {
-            let Some(Item::Committee(mut item)) = many.items.first().cloned() else {
+            let Some(AgendaItem::Committee(mut item)) = many.items.first().cloned() else {
                 unreachable!()
             };
             item.title = format!("选举{n}");
-            Item::Committee(item)
+            AgendaItem::Committee(item)
         })
         .collect();
     assert_eq!(fault(huge), "items: a ballot of this size cannot be cast");
 
     assert!(matches!(
-        Package::parse(&vec![b' '; MAX_BYTES + 1]),
-        Err(PackageFault::At { problem: PackageProblem::TooLong(_), .. })
+        Agenda::parse(&vec![b' '; MAX_BYTES + 1]),
+        Err(AgendaFault::At { problem: AgendaProblem::Package(PackageProblem::TooLong(_)), .. })
     ));
 }
 
 #[test]
 fn the_rule_set_limits_seats_and_alternates() {
-    let refused = |package: Package| match package.check_rules(&rules()) {
-        Err(PackageFault::At { problem, .. }) => problem,
+    let refused = |package: Agenda| match package.check_rules(&rules()) {
+        Err(AgendaFault::At { problem: AgendaProblem::Package(problem), .. }) => problem,
         other => panic!("{other:?}"),
     };
     for seats in [1, 3, 4, 6, 12, 13] {
@@ -227,7 +241,7 @@ fn the_rule_set_limits_seats_and_alternates() {
         item.alternates = 0;
     });
     by_election.check_rules(&rules()).unwrap();
-    let Some(Item::Committee(item)) = by_election.items.first() else { panic!() };
+    let Some(AgendaItem::Committee(item)) = by_election.items.first() else { panic!() };
     assert_eq!(
         (
             item.committee(rules().rules(), Formation::Minimum).seats,
@@ -237,7 +251,7 @@ fn the_rule_set_limits_seats_and_alternates() {
     );
 
     let whole = package();
-    let Some(Item::Committee(item)) = whole.items.first() else { panic!() };
+    let Some(AgendaItem::Committee(item)) = whole.items.first() else { panic!() };
     assert_eq!(
         (
             item.committee(rules().rules(), Formation::Minimum).seats,
@@ -255,8 +269,9 @@ fn warns_about_likely_problems_before_printing() {
             item.candidates = (0..count).map(|n| candidate(&format!("候选{n}"), "1栋")).collect();
         })
     };
-    let codes =
-        |package: Package| package.warnings().into_iter().map(Warning::code).collect::<Vec<_>>();
+    let codes = |package: Agenda| {
+        agenda_warnings(&package.items).into_iter().map(Warning::code).collect::<Vec<_>>()
+    };
 
     assert_eq!(codes(many(3)), ["fewer_than_seats"]);
     assert_eq!(codes(many(5)), ["no_choice"]);
@@ -265,11 +280,11 @@ fn warns_about_likely_problems_before_printing() {
     assert_eq!(codes(many(10)), ["unreachable"]);
 
     let mut each = many(10);
-    if let Some(Item::Committee(item)) = each.items.first_mut() {
+    if let Some(AgendaItem::Committee(item)) = each.items.first_mut() {
         item.vote = CommitteeVote::Each;
     }
     assert_eq!(codes(each), [""; 0]);
-    let words = many(10).warnings()[0].words(Language::Chinese);
+    let words = agenda_warnings(&many(10).items)[0].words(Language::Chinese);
     assert!(words.starts_with("候选人 10 人，每票最多选 5 人"), "{words}");
 }
 
@@ -286,7 +301,7 @@ fn package_and_questions_match_independent_vectors() {
         serde_json::from_str(include_str!("../../../../tests/vectors/package-v1.json")).unwrap();
     assert_eq!(vectors.len(), 2);
     for vector in vectors {
-        let package = Package::parse(vector.package.as_bytes()).unwrap();
+        let package = Agenda::parse(vector.package.as_bytes()).unwrap();
         assert_eq!(package.digest(), Ok(vector.digest));
         assert_eq!(package.candidates_digest().unwrap(), Some(vector.candidates));
         assert_eq!(package.questions(), vector.questions);

@@ -1,8 +1,8 @@
 //! Warnings about items that are allowed but probably a mistake, to be shown before anything is
 //! printed.
 
-use super::item::{CommitteeItem, CommitteeVote, Item};
-use super::{Agenda, AgendaItem, Package};
+use super::AgendaItem;
+use super::item::{CommitteeItem, CommitteeVote};
 use crate::outcome::{Language, choose_up_to_is_unreachable};
 
 /// A warning about an agenda item, identified by its zero-based index.
@@ -36,26 +36,7 @@ pub enum Warning {
     },
 }
 
-impl Package {
-    /// All warnings, in the order of the items.
-    pub fn warnings(&self) -> Vec<Warning> {
-        warnings(&self.items)
-    }
-}
-
-impl Agenda {
-    /// All warnings, in the order of the items.
-    pub fn warnings(&self) -> Vec<Warning> {
-        agenda_warnings(&self.items)
-    }
-}
-
 /// All warnings about items, in their order.
-pub fn warnings(items: &[Item]) -> Vec<Warning> {
-    agenda_warnings(&items.iter().cloned().map(AgendaItem::from).collect::<Vec<_>>())
-}
-
-/// As [`warnings`], for items of either version.
 pub fn agenda_warnings(items: &[AgendaItem]) -> Vec<Warning> {
     let warning_for = |(item, content): (usize, &AgendaItem)| match content {
         AgendaItem::Committee(committee) => warning(item, committee),

@@ -13,7 +13,7 @@ use crate::log::closing::ClosingFault;
 use crate::log::note::NoteKeyFault;
 use crate::log::opening::OpeningFault;
 use crate::log::replay::LogFault;
-use crate::package::{AgendaFault, PackageFault};
+use crate::package::AgendaFault;
 use crate::paper::check::PaperFault;
 use crate::rules::RulesFault;
 use crate::shape::ShapeFault;
@@ -79,7 +79,7 @@ pub enum RecordFault {
     RollUnitTwice(usize),
     /// The package is invalid.
     #[error("{0}")]
-    Package(#[from] PackageFault),
+    Package(#[from] AgendaFault),
     /// The opening is invalid.
     #[error("{0}")]
     Opening(#[from] OpeningFault),
@@ -241,10 +241,4 @@ pub enum RecordFault {
     /// The input could not be read.
     #[error("cannot be read: {0}")]
     Read(String),
-}
-
-impl From<AgendaFault> for RecordFault {
-    fn from(fault: AgendaFault) -> Self {
-        Self::Package(fault.into())
-    }
 }

@@ -9,7 +9,6 @@ use super::edition::RecordFormat;
 use super::fault::RecordFault;
 use super::remarks::Remarks;
 use crate::audit::{Report, Status};
-use crate::certificate::Certificate;
 use crate::channels::public_turnout::PublicParticipation;
 use crate::channels::turnout::Participation;
 use crate::head_counts::Edition;
@@ -57,9 +56,6 @@ pub struct RecordReport {
     pub participation: Option<Participation>,
     /// The turnout without areas by channel, in either edition of version 4.
     pub public_participation: Option<PublicParticipation>,
-    /// The expected certificate, recomputed from the totals. It is `None` if the poll has a choice
-    /// item, an annulled item or a limited scope. Use [`super::AuditedRecord::decision`] for those.
-    pub outcome: Option<Certificate>,
     /// Remarks on the result that are not faults. In a public record, every voter in them has an
     /// area of 1, and there is no second tally.
     pub remarks: Remarks,

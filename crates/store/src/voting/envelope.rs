@@ -28,12 +28,6 @@ column_enum! {
     }
 }
 
-impl EnvelopeVerdict {
-    pub const fn is_valid(self) -> bool {
-        matches!(self, Self::Valid | Self::ByVoter | Self::ByAgent)
-    }
-}
-
 /// An envelope that a teller has seen, but that could not be recorded yet.
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = entries, treat_none_as_default_value = false)]

@@ -27,7 +27,11 @@ fn automatic_opening_requires_a_timely_notice_and_enough_voting_days() {
 
     // After an outage, voting opens at once if at least five days remain.
     let in_time = |late| {
-        announced.apply(&opens(Actor::Schedule, day(OPENS) + late, Some(day("04-02"))), &rules())
+        announced.apply(
+            &opens(Actor::Schedule, day(OPENS) + late, Some(day("04-02"))),
+            &PeriodEvidence::default(),
+            &rules(),
+        )
     };
     let enough = day(CLOSES) - day(OPENS) - 5 * DAY_MS;
     assert!(enough > DAY_MS && in_time(enough).is_ok());
@@ -38,12 +42,15 @@ fn automatic_opening_requires_a_timely_notice_and_enough_voting_days() {
 fn opening_late_needs_a_reason_if_too_few_days_remain() {
     let announced = at(Phase::Announced);
     let begin = |at| opens(Actor::Person(Role::Chair), at, Some(day("04-06")));
-    assert!(announced.apply(&begin(day(CLOSES) - 5 * DAY_MS), &rules()).is_ok());
+    assert!(
+        announced
+            .apply(&begin(day(CLOSES) - 5 * DAY_MS), &PeriodEvidence::default(), &rules())
+            .is_ok()
+    );
 
     let short = begin(day(CLOSES) - 4 * DAY_MS);
     assert_eq!(refused(&announced, &short).code(), "vote_window");
-    let next =
-        announced.apply_with(&short, &waiver_for(LegalPeriod::VoteWindow), &rules()).unwrap();
+    let next = announced.apply(&short, &waiver_for(LegalPeriod::VoteWindow), &rules()).unwrap();
     assert_eq!(
         next.overrides().iter().map(|waiver| waiver.period).collect::<Vec<_>>(),
         [LegalPeriod::VoteWindow]
@@ -67,7 +74,9 @@ fn the_chair_can_excuse_a_late_notice_before_voting_opens() {
             excused.excuse_notice((chair, day("04-11")), since, "再来", &rules()),
             Err(CourseRefusal::TooEarly)
         );
-        let open = excused.apply(&opens(Actor::Schedule, day(OPENS), since), &rules()).unwrap();
+        let open = excused
+            .apply(&opens(Actor::Schedule, day(OPENS), since), &PeriodEvidence::default(), &rules())
+            .unwrap();
         assert_eq!(
             (open.phase(), open.ends(), open.overrides().len()),
             (Phase::Open, Some(day(CLOSES)), 1)
@@ -118,7 +127,7 @@ fn one_reason_waives_only_one_period() {
         [LegalPeriod::Candidates, LegalPeriod::Notice]
     );
 
-    let next = course.apply_with(&act, &waiver_for(LegalPeriod::Notice), &rules()).unwrap();
+    let next = course.apply(&act, &waiver_for(LegalPeriod::Notice), &rules()).unwrap();
     let reasons: Vec<&str> = next.overrides().iter().map(|waiver| waiver.reason.as_str()).collect();
     assert_eq!(reasons, ["2027 年放假安排还没有", "街道同意"]);
 }
@@ -137,15 +146,15 @@ fn a_period_starts_when_its_notice_is_posted_at_the_last_location() {
     // to the end of Thursday the 12th.
     let late = with_posting(NoticeRecord::HangsSince(day("03-05")));
     let last_day = "2026-03-12".parse().unwrap();
-    let refusal = course.apply_with(&nominate("03-12"), &late, &rules()).unwrap_err();
+    let refusal = course.apply(&nominate("03-12"), &late, &rules()).unwrap_err();
     assert_eq!(refusal, CourseRefusal::PeriodRuns { period: LegalPeriod::Roll, last_day });
-    assert_eq!(course.timetable_with(&late.notices, &rules())[0].ends.unwrap().0, last_day);
+    assert_eq!(course.timetable(&late.notices, &rules())[0].ends.unwrap().0, last_day);
 
     // The date is stored, so later calls need no posting records.
-    let next = course.apply_with(&nominate("03-13"), &late, &rules()).unwrap();
-    assert_eq!(next.timetable(&rules())[0].ends.unwrap().0, last_day);
+    let next = course.apply(&nominate("03-13"), &late, &rules()).unwrap();
+    assert_eq!(next.timetable(&NoticeRecords::new(), &rules())[0].ends.unwrap().0, last_day);
 
     let missing =
-        course.apply_with(&nominate("04-13"), &with_posting(NoticeRecord::Incomplete), &rules());
+        course.apply(&nominate("04-13"), &with_posting(NoticeRecord::Incomplete), &rules());
     assert_eq!(missing, Err(CourseRefusal::NoticeNotPosted));
 }

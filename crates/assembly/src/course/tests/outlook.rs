@@ -3,7 +3,7 @@
 use super::*;
 
 fn outlook(course: &Course, at: i64, action: Action) -> Outlook {
-    course.outlook(&chair(at, action), &rules())
+    course.outlook(&chair(at, action), &NoticeRecords::new(), &rules())
 }
 
 fn codes(outlook: &Outlook) -> Vec<&'static str> {
@@ -41,7 +41,11 @@ fn outlook_proposes_the_earliest_dates_for_an_announcement() {
     assert_eq!((opens, closes), (day("04-15") + 14 * 3_600_000, day("04-20") + 14 * 3_600_000));
 
     // The proposed action succeeds.
-    assert!(at(Phase::CandidatesPublished).apply(&earliest, &rules()).is_ok());
+    assert!(
+        at(Phase::CandidatesPublished)
+            .apply(&earliest, &PeriodEvidence::default(), &rules())
+            .is_ok()
+    );
 
     // The chair chooses the voting dates, so they are not listed as obstacles.
     let found = outlook(&at(Phase::CandidatesPublished), day("04-01"), action);
@@ -54,7 +58,9 @@ fn a_period_with_unknown_holidays_has_no_end_but_can_be_waived() {
     let calendar = &rules.rules().calendar.value;
     // The period ends after the last year that the table has.
     let end = calendar.end_of(Date::new(*calendar.years.last().unwrap(), 12, 30).unwrap()).unwrap();
-    let course = Course::draft(day("03-01")).apply(&chair(end, publish_roll()), &rules).unwrap();
+    let course = Course::draft(day("03-01"))
+        .apply(&chair(end, publish_roll()), &PeriodEvidence::default(), &rules)
+        .unwrap();
 
     let found = outlook(&course, end, Action::OpenNomination { objections: Objections::default() });
     assert_eq!(codes(&found), ["calendar"]);
@@ -72,7 +78,7 @@ fn a_step_in_the_wrong_state_has_no_earliest_time() {
 
 #[test]
 fn timetable_lists_each_period_with_its_last_day() {
-    let timetable = at(Phase::Announced).timetable(&rules());
+    let timetable = at(Phase::Announced).timetable(&NoticeRecords::new(), &rules());
     let ends: Vec<(LegalPeriod, String)> =
         timetable.iter().map(|timed| (timed.period, timed.ends.unwrap().0.to_string())).collect();
     let expected = [

@@ -94,9 +94,8 @@ fn follow(
         .map(|(period, phase)| (period, NoticeRecord::HangsSince(posted(phase))))
         .collect();
     let evidence = PeriodEvidence { notices, ..PeriodEvidence::default() };
-    let mut course = acts
-        .iter()
-        .try_fold(Course::draft(0), |course, act| course.apply_with(act, &evidence, set))?;
+    let mut course =
+        acts.iter().try_fold(Course::draft(0), |course, act| course.apply(act, &evidence, set))?;
 
     // A result that stays posted for 30 days has to be handed in before it is final.
     if set.rules().result_comment_days.value.count >= 30 {

@@ -1,8 +1,8 @@
 //! Tests the log against simple reference models and independent implementations.
 
-mod derive;
 mod leaf;
 mod note;
+mod proofs;
 mod replay;
 mod statements;
 mod tree;

@@ -5,6 +5,7 @@ use yepiao_crypto::hash::Digest;
 use zeroize::Zeroizing;
 
 use super::note::signer;
+use super::proofs::inclusion_proof;
 use super::world::{END, EXTENDED, ORIGIN, World};
 use crate::credential::CredentialList;
 use crate::json::to_canonical;
@@ -15,7 +16,7 @@ use crate::log::note::{KeyKind, Note, NoteFault};
 use crate::log::opening::*;
 use crate::log::receipt::{Receipt, ReceiptFault};
 use crate::log::rules::Schedule;
-use crate::log::tree::{ProofFault, inclusion_proof, root};
+use crate::log::tree::{ProofFault, root};
 use crate::parameters::Election;
 
 fn receipt(world: &World, leaf: &[u8]) -> Receipt {

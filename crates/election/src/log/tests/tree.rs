@@ -4,6 +4,7 @@ use ct_merkle::mem_backed_tree::MemoryBackedTree;
 use proptest::prelude::*;
 use yepiao_crypto::hash::Digest;
 
+use super::proofs::{consistency_proof, inclusion_proof};
 use crate::log::tree::*;
 
 fn leaves(size: usize) -> Vec<Vec<u8>> {

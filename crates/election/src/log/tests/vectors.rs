@@ -10,13 +10,14 @@ use yepiao_crypto::hash::Digest;
 use zeroize::Zeroizing;
 
 use super::note::signer;
+use super::proofs::{consistency_proof, inclusion_proof};
 use super::world::{END, ORIGIN, World};
 use crate::log::checkpoint::Checkpoint;
 use crate::log::closing::{Closing, Statement};
 use crate::log::leaf::Leaf;
 use crate::log::note::KeyKind;
 use crate::log::receipt::Receipt;
-use crate::log::tree::{consistency_proof, inclusion_proof, root};
+use crate::log::tree::root;
 
 fn text(bytes: &[u8]) -> Value {
     std::str::from_utf8(bytes).unwrap().into()

@@ -135,21 +135,17 @@ fn impossible_totals_are_refused() {
     let huge = votes(w(u64::MAX, u64::MAX), w(6, 600), w(2, 200), Weight::ZERO);
     assert_eq!(decide(huge), Err(OutcomeFault::TooLarge));
     let other_roll = votes(w(11, 1000), Weight::ZERO, Weight::ZERO, Weight::ZERO);
-    assert_eq!(good.with_paper(other_roll), Err(OutcomeFault::OtherItem));
+    assert_eq!(good.turnout.with_paper(other_roll.turnout), Err(OutcomeFault::OtherItem));
 }
 
 #[test]
-fn paper_totals_are_added_to_each_option() {
+fn paper_turnout_is_added_to_the_electronic_turnout() {
     let total = w(780, 78_000);
     let mut paper = votes(total, w(60, 6000), w(10, 1000), w(1, 100));
     paper.turnout.invalid = w(2, 200);
-    let sum = votes(total, w(201, 20_100), w(230, 23_000), w(20, 2000)).with_paper(paper).unwrap();
-    assert_eq!(
-        (sum.favour, sum.against, sum.abstain),
-        (w(261, 26_100), w(240, 24_000), w(21, 2100))
-    );
-    assert_eq!((sum.turnout.valid, sum.turnout.invalid), (w(522, 52_200), w(2, 200)));
-    assert_eq!(verdict(Majority::Ordinary, sum), MatterVerdict::NoDecision);
+    let electronic = votes(total, w(201, 20_100), w(230, 23_000), w(20, 2000));
+    let sum = electronic.turnout.with_paper(paper.turnout).unwrap();
+    assert_eq!((sum.valid, sum.invalid), (w(522, 52_200), w(2, 200)));
 }
 
 #[test]

@@ -99,10 +99,6 @@ fn impossible_elections_are_refused() {
     let good = election(EVERYONE, &[(1, 1)]);
     assert_eq!(Committee { seats: 0, least: 0, ..FIVE }.decide(&good), Err(OutcomeFault::Seats));
     assert_eq!(Committee { seats: 3, ..FIVE }.decide(&good), Err(OutcomeFault::Seats));
-    assert_eq!(good.with_paper(&votes), Err(OutcomeFault::OtherItem));
-    let none =
-        CommitteeVotes { turnout: turnout(EVERYONE, Weight::ZERO), favour: vec![Weight::ZERO] };
-    assert_eq!(good.with_paper(&none), Ok(good));
 }
 
 #[test]
@@ -121,9 +117,9 @@ fn adding_non_voters_raises_turnout_without_changing_majorities() {
     votes.turnout.total = EVERYONE;
     let one = Committee { seats: 1, least: 1, ..FIVE };
     assert_eq!(one.decide(&votes).unwrap().by_rule.verdict, CommitteeVerdict::TooFewTookPart);
-    let (_, followed) = followed_committee(&one, &votes, w(20, 200)).unwrap();
+    let (_, followed) = followed_committee(&one, &votes, &[], w(20, 200)).unwrap();
     assert_eq!((followed.elected, followed.alternates), (vec![0], vec![]));
-    assert_eq!(followed_committee(&one, &votes, w(41, 0)), Err(OutcomeFault::MoreThanRoll));
+    assert_eq!(followed_committee(&one, &votes, &[], w(41, 0)), Err(OutcomeFault::MoreThanRoll));
 }
 
 proptest! {

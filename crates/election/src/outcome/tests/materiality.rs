@@ -4,9 +4,75 @@
 use proptest::prelude::*;
 
 use super::*;
+use crate::outcome::material::{RankingBounds, can_carry, can_fail, measures};
 
 fn disputed(removed: Weight, added: Weight) -> Disputed {
     Disputed { removed, added }
+}
+
+/// Whether the disputed ballots could change whether a matter is carried. Fails if the disputed
+/// amounts are impossibly large.
+fn material_to_matter(matter: &Matter, disputed: Disputed) -> Result<bool, OutcomeFault> {
+    let reading = &matter.readings.by_rule;
+    let [people, area] =
+        measures(matter.votes.favour, reading.took_part, matter.votes.turnout.total, disputed)?;
+    Ok(match reading.verdict {
+        MatterVerdict::Carried => {
+            can_fail(matter.majority, people) || can_fail(matter.majority, area)
+        }
+        _ => can_carry(matter.majority, people) && can_carry(matter.majority, area),
+    })
+}
+
+/// Whether the disputed ballots could change whether a candidate is certain of a seat. Fails if the
+/// disputed amounts are impossibly large or the candidate does not exist.
+fn material_to_candidate(
+    committee: &Committee,
+    votes: &CommitteeVotes,
+    reading: &CommitteeReading,
+    candidate: usize,
+    disputed: Disputed,
+) -> Result<bool, OutcomeFault> {
+    let own = *votes.favour.get(candidate).ok_or(OutcomeFault::OtherItem)?;
+    let took_part = reading.took_part;
+    let total = votes.turnout.total;
+    let [people, area] = measures(own, took_part, total, disputed)?;
+    let others = votes
+        .favour
+        .iter()
+        .enumerate()
+        .filter(|(other, _)| *other != candidate)
+        .map(|(_, favour)| *favour);
+    let bounds = RankingBounds { ranking: committee.ranking, took_part, disputed };
+
+    if reading.elected.contains(&candidate) {
+        let fails = can_fail(Majority::Ordinary, people) || can_fail(Majority::Ordinary, area);
+        // Count the rivals who could tie with or overtake this candidate. The seat is certain only
+        // if there are fewer rivals than seats.
+        let mut rivals = 0_usize;
+        for other in others {
+            let [people, area] = measures(other, took_part, total, disputed)?;
+            let passes =
+                can_carry(Majority::Ordinary, people) && can_carry(Majority::Ordinary, area);
+            rivals = rivals.saturating_add(usize::from(passes && bounds.can_reach(other, own)));
+        }
+
+        // Other candidates' losses could shrink the committee below its minimum size, but that does
+        // not affect this candidate's votes.
+        Ok(fails || rivals >= committee.seats)
+    } else {
+        let carries = can_carry(Majority::Ordinary, people) && can_carry(Majority::Ordinary, area);
+        // Count the candidates who are certain to pass and to stay ahead of this one.
+        let mut ahead = 0_usize;
+        for other in others {
+            let [people, area] = measures(other, took_part, total, disputed)?;
+            let certain =
+                !can_fail(Majority::Ordinary, people) && !can_fail(Majority::Ordinary, area);
+            ahead = ahead.saturating_add(usize::from(certain && !bounds.can_reach(own, other)));
+        }
+
+        Ok(carries && ahead < committee.seats)
+    }
 }
 
 #[test]

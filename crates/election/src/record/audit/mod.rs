@@ -643,10 +643,6 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             cancelled: history.cancelled,
             participation,
             public_participation: self.turnout.map(|turnout| turnout.participation),
-            outcome: outcome
-                .as_ref()
-                .filter(|_| annulled_items(&self.rulings).is_empty())
-                .and_then(Decision::to_certificate),
             remarks,
             statement,
             digests: self.digests,

@@ -239,8 +239,7 @@ fn build_chair_step(ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingS
 fn build_step_at(actor: Actor, at: Timestamp, poll: &Poll, action: Action) -> UpcomingStep {
     let act = Act { by: actor, at: at.as_millis(), action, override_reason: None };
     let action_name = StepAction::from(&act.action);
-    let Outlook { obstacles, earliest } =
-        poll.course.outlook_with(&act, &poll.notices(), &poll.rules);
+    let Outlook { obstacles, earliest } = poll.course.outlook(&act, &poll.notices(), &poll.rules);
     let voting_window = earliest.as_ref().and_then(|act| match act.action {
         Action::Announce { opens, closes, .. } => {
             Some((Timestamp::from_millis(opens), Timestamp::from_millis(closes)))

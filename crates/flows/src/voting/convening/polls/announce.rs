@@ -73,8 +73,8 @@ pub(crate) fn prepare_announcement(
     if poll.row.candidates.is_some() && nominations::differs_from_published(ctx, poll)? {
         return Err(Refusal::CandidatesChanged.into());
     }
-    let checked = CheckedPackage::from_agenda(&package, &poll.rules)
-        .map_err(|fault| package_error(&fault))?;
+    let checked =
+        CheckedPackage::of(&package, &poll.rules).map_err(|fault| package_error(&fault))?;
 
     let Meeting { opens, closes } = meeting;
     let objections =

@@ -271,7 +271,7 @@ impl Poll {
 
     /// Returns the dates of every legal period that has begun.
     pub fn timetable(&self) -> Vec<PeriodDates> {
-        self.course.timetable_with(&self.notices(), &self.rules)
+        self.course.timetable(&self.notices(), &self.rules)
     }
 
     pub const fn phase(&self) -> Phase {
@@ -539,7 +539,7 @@ pub(crate) fn apply_at(
     let act =
         Act { by: actor, at: at.as_millis(), action, override_reason: reasons.general.clone() };
     let evidence = PeriodEvidence { notices: poll.notices(), reasons: reasons.by_period.clone() };
-    match poll.course.apply_with(&act, &evidence, &poll.rules) {
+    match poll.course.apply(&act, &evidence, &poll.rules) {
         Ok(next) => {
             // Publishing a result waives no period. Its reason explains why unanswered objections
             // did not stop it.
@@ -579,7 +579,7 @@ pub(crate) fn apply_as_system_at(
 ) -> Result<()> {
     let act = Act { by: Actor::Schedule, at: at.as_millis(), action, override_reason: None };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
-    let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
+    let next = poll.course.apply(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
     transition(ctx, None, poll, act.action, None, next)
 }
 
@@ -599,7 +599,7 @@ pub(crate) fn apply_by_ruling(
         override_reason: reason,
     };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
-    let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
+    let next = poll.course.apply(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
 
     let waiver = override_reason(&poll.course, &next);
     transition(ctx, Some(people.second().account()), poll, act.action, waiver, next)

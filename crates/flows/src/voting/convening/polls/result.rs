@@ -106,7 +106,7 @@ fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     };
     // If the year's holidays are unknown, the date cannot be computed and the chair has to make the
     // result final.
-    match poll.course.outlook_with(&act, &NoticeRecords::default(), &poll.rules).earliest {
+    match poll.course.outlook(&act, &NoticeRecords::default(), &poll.rules).earliest {
         Some(act) => Ok(timer::set(
             ctx.conn,
             &poll.row.id,

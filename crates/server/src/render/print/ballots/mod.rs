@@ -575,7 +575,7 @@ fn multiple_choice_table(committee: &CommitteeItem, sizes: &FontSizes) -> Answer
 #[cfg(test)]
 mod tests {
     use yepiao_crypto::hash::Digest;
-    use yepiao_election::package::{Candidate, Item, MatterItem, Package, Scope};
+    use yepiao_election::package::{Agenda, AgendaItem, AgendaMatter, Candidate, Scope};
     use yepiao_election::roll::UnitAddress;
 
     use super::*;
@@ -606,20 +606,22 @@ mod tests {
             ("钱进", "7栋"),
         ];
         let matter = |title: &str, text: &str| {
-            Item::Matter(MatterItem {
+            AgendaItem::Matter(AgendaMatter {
                 subject: Subject::PropertyCompany,
                 title: title.into(),
                 text: text.into(),
+                amount: None,
+                annexes: Vec::new(),
             })
         };
 
-        Agenda::from(Package {
+        Agenda {
             version: 1,
             community: "湖光示范小区".into(),
             title: "第一次业主大会".into(),
             text: String::new(),
             items: vec![
-                Item::Committee(CommitteeItem {
+                AgendaItem::Committee(CommitteeItem {
                     title: "选举业主委员会委员".into(),
                     text: String::new(),
                     scope: Scope::Whole,
@@ -633,7 +635,13 @@ mod tests {
             ],
             rules: Digest::of(b"rules"),
             roll: Digest::of(b"roll"),
-        })
+            extent: Vec::new(),
+            annexes: Vec::new(),
+            follows: None,
+            paper_only: None,
+            ballot: None,
+            participation_visible: None,
+        }
     }
 
     fn render(vote: CommitteeVote) -> String {
@@ -786,14 +794,13 @@ mod tests {
         let mut package = package(CommitteeVote::UpToSeats);
         for number in 0..12 {
             let text = format!("第一段。\n{}", "关于事项的说明文字。".repeat(20));
-            package.items.push(
-                Item::Matter(MatterItem {
-                    subject: Subject::PropertyCompany,
-                    title: format!("其他事项{number}"),
-                    text,
-                })
-                .into(),
-            );
+            package.items.push(AgendaItem::Matter(AgendaMatter {
+                subject: Subject::PropertyCompany,
+                title: format!("其他事项{number}"),
+                text,
+                amount: None,
+                annexes: Vec::new(),
+            }));
         }
 
         let page = render_package(&package);
@@ -857,11 +864,13 @@ mod tests {
     #[test]
     fn short_rule_texts_are_replaced_by_a_reference_only_if_that_saves_a_sheet() {
         let matter = |subject, text: &str| {
-            AgendaItem::from(Item::Matter(MatterItem {
+            AgendaItem::Matter(AgendaMatter {
                 subject,
                 title: "是否通过".into(),
                 text: text.into(),
-            }))
+                amount: None,
+                annexes: Vec::new(),
+            })
         };
         let rules = || matter(Subject::RulesOfProcedure, &["遛狗要牵绳。"; 8].join("\n"));
 
@@ -878,11 +887,13 @@ mod tests {
     #[test]
     fn a_ballot_takes_as_few_sheets_as_it_can() {
         let matter = |title: &str, text: &str| {
-            AgendaItem::from(Item::Matter(MatterItem {
+            AgendaItem::Matter(AgendaMatter {
                 subject: Subject::PropertyCompany,
                 title: title.into(),
                 text: text.into(),
-            }))
+                amount: None,
+                annexes: Vec::new(),
+            })
         };
 
         let mut usual = package(CommitteeVote::Each);
