@@ -1,8 +1,9 @@
 //! Reading and writing files, with errors that name the file and what to do.
 
 use std::io::{self, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use clap::{Arg, ArgMatches, value_parser};
 use tempfile::NamedTempFile;
 use yepiao_assembly::encoding;
 use yepiao_election::language::Language;
@@ -12,6 +13,24 @@ use yepiao_platform::{private, shell};
 
 use super::CommandError;
 use super::terminal::{printable, shown};
+
+/// An option that names a file or a folder.
+pub(super) fn path_option(name: &'static str, value_name: &'static str, help: &'static str) -> Arg {
+    Arg::new(name).long(name).value_name(value_name).value_parser(value_parser!(PathBuf)).help(help)
+}
+
+/// The path passed for an argument, if any.
+pub(super) fn optional_path<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
+    matches.get_one::<PathBuf>(name).map(PathBuf::as_path)
+}
+
+/// The path passed for an argument that clap requires.
+pub(super) fn required_path<'m>(
+    matches: &'m ArgMatches,
+    name: &str,
+) -> Result<&'m Path, CommandError> {
+    optional_path(matches, name).ok_or_else(|| CommandError(format!("--{name}")))
+}
 
 /// Reads a whole file, or standard input if the path is `-`.
 pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, CommandError> {

@@ -1,14 +1,15 @@
 //! Reads passphrases from a hidden prompt or a private file. They are never accepted as arguments,
 //! which other users of the machine can see.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use clap::{Arg, ArgMatches, value_parser};
+use clap::{Arg, ArgMatches};
 use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::terminal::{printable, shown};
 use super::{CommandError, vault};
+use crate::cli::files::{optional_path, path_option};
 
 /// The minimum length of a new passphrase, since scrypt only slows guessing down.
 const MIN_CHARS: usize = 8;
@@ -30,18 +31,18 @@ const COMMON: [&str; 12] = [
 ];
 
 pub(super) fn argument(lang: Language) -> Arg {
-    Arg::new("passphrase-file")
-        .long("passphrase-file")
-        .value_name("FILE")
-        .value_parser(value_parser!(PathBuf))
-        .help(lang.pick(
+    path_option(
+        "passphrase-file",
+        "FILE",
+        lang.pick(
             "口令所在的文件（权限 600）；不写则在终端输入",
             "read the passphrase from a file (mode 600)",
-        ))
+        ),
+    )
 }
 
 fn file(matches: &ArgMatches) -> Option<&Path> {
-    matches.get_one::<PathBuf>("passphrase-file").map(PathBuf::as_path)
+    optional_path(matches, "passphrase-file")
 }
 
 /// Gets the passphrase for an existing file.

@@ -9,7 +9,8 @@ use yepiao_election::ballot::tracker;
 use yepiao_election::credential::CredentialList;
 use yepiao_election::language::Language;
 
-use super::{election, election_argument, file, path};
+use super::{election, election_argument};
+use crate::cli::files::{optional_path, path_option};
 use crate::cli::terminal::{print, print_error, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, files};
@@ -21,8 +22,9 @@ pub(super) fn command(lang: Language) -> Command {
             "check a ballot's format, proofs, signature and credential",
         ))
         .arg(election_argument(lang))
-        .arg(file(
+        .arg(path_option(
             "hints",
+            "FILE",
             lang.pick(
                 "同时检查这些提示是否可用",
                 "also check that the verification hints in this file are usable",
@@ -39,10 +41,10 @@ pub(super) fn command(lang: Language) -> Command {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let (election, credentials) = election(matches, lang)?;
-    let ballot_path = path(matches, "ballot").unwrap_or(Path::new("-"));
+    let ballot_path = optional_path(matches, "ballot").unwrap_or(Path::new("-"));
     let ballot = files::read(ballot_path, lang)?;
 
-    let (verdict, hints) = match path(matches, "hints") {
+    let (verdict, hints) = match optional_path(matches, "hints") {
         None => (check(&election, &ballot), Ok(())),
         Some(path) => {
             let hints = files::read_text(path, lang)?;
@@ -60,7 +62,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
             )
         }
     };
-    if let (Err(fault), Some(path)) = (hints, path(matches, "hints")) {
+    if let (Err(fault), Some(path)) = (hints, optional_path(matches, "hints")) {
         let what = lang.pick("提示不可用", "the hints cannot be used");
         print_error(&format!("{}: {what}: {}", shown(path), fault.say(lang)));
     }

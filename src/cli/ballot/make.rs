@@ -15,7 +15,8 @@ use yepiao_election::language::Language;
 use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
-use super::{election, election_argument, file, path};
+use super::{election, election_argument};
+use crate::cli::files::{optional_path, path_option};
 use crate::cli::terminal::{print_error, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, files};
@@ -41,45 +42,33 @@ pub(super) fn command(lang: Language) -> Command {
         ))
         .arg(election_argument(lang))
         .arg(
-            file(
-                "credential",
-                lang.pick(
+            path_option("credential", "FILE", lang.pick(
                     "写有投票资格码的文件；- 为标准输入",
                     "file with the private credential; - for standard input"
-                ),
-            )
+                ))
             .required(true),
         )
         .arg(
-            file(
-                "choices",
-                lang.pick(
+            path_option("choices", "FILE", lang.pick(
                     "写有选择的文件；- 为标准输入",
                     "file with the choices; - for standard input"
-                )
-            )
+                ))
                 .required(true),
         )
-        .arg(file(
-            "out",
-            lang.pick(
+        .arg(path_option("out", "FILE", lang.pick(
                 "选票写到此文件；默认写到标准输出",
                 "write the ballot here (default: standard output)"
-            )
-        ))
-        .arg(file(
-            "hints",
-            lang.pick(
+            )))
+        .arg(path_option("hints", "FILE", lang.pick(
                 "另把加速核验的提示写到此文件",
                 "also write hints to this file, to speed up verification"
-            )
-        ))
+            )))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let (election, credentials) = election(matches, lang)?;
-    let credential_path = path(matches, "credential").unwrap_or(Path::new("-"));
-    let choices_path = path(matches, "choices").unwrap_or(Path::new("-"));
+    let credential_path = optional_path(matches, "credential").unwrap_or(Path::new("-"));
+    let choices_path = optional_path(matches, "choices").unwrap_or(Path::new("-"));
     let unusable = |path: &Path, fault: &str| CommandError(format!("{}: {fault}", shown(path)));
 
     let credential =
@@ -117,12 +106,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
     // Write all files before moving any into place, so that a write error leaves no partial output.
     let mut files = Vec::new();
-    if let Some(path) = path(matches, "hints") {
+    if let Some(path) = optional_path(matches, "hints") {
         let hints =
             Hints::of_ballot(&election, &ballot).map_err(|fault| CommandError(fault.say(lang)))?;
         files.push(files::NewFile::with_content(path, hints.to_text().as_bytes(), lang)?);
     }
-    match path(matches, "out") {
+    match optional_path(matches, "out") {
         Some(path) => files.push(files::NewFile::with_content(path, &ballot, lang)?),
         // No trailing newline, because any extra byte would make it a different ballot.
         None => std::io::stdout()

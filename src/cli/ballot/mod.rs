@@ -3,9 +3,9 @@
 mod check;
 mod make;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{Arg, ArgMatches, Command};
 #[cfg(feature = "service")]
 pub(super) use make::{CHOICES_FORMAT, read_choices};
 use yepiao_election::archive::{Payload, Reader};
@@ -17,6 +17,7 @@ use super::terminal::shown;
 use super::text::Chinese as _;
 use super::verify::{FileError, Input};
 use super::{CommandError, Exit, files};
+use crate::cli::files::{optional_path, path_option};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("ballot")
@@ -35,19 +36,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     }
 }
 
-/// An argument that names a file.
-fn file(name: &'static str, help: &'static str) -> Arg {
-    Arg::new(name).long(name).value_name("FILE").value_parser(value_parser!(PathBuf)).help(help)
-}
-
-fn path<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
-    matches.get_one::<PathBuf>(name).map(PathBuf::as_path)
-}
-
 /// `--election`: a `.bel` archive or an `election.json`.
 fn election_argument(lang: Language) -> Arg {
-    file("election", lang.pick("选举文件 .bel 或 election.json", "a .bel archive or election.json"))
-        .required(true)
+    path_option(
+        "election",
+        "FILE",
+        lang.pick("选举文件 .bel 或 election.json", "a .bel archive or election.json"),
+    )
+    .required(true)
 }
 
 /// The size limit for `election.json`.
@@ -59,7 +55,7 @@ fn election(
     matches: &ArgMatches,
     lang: Language,
 ) -> Result<(Election, Option<CredentialList>), CommandError> {
-    let path = path(matches, "election").unwrap_or(Path::new("-"));
+    let path = optional_path(matches, "election").unwrap_or(Path::new("-"));
     let unusable = |fault: &str| CommandError(format!("{}: {fault}", shown(path)));
     let parse = |bytes: &[u8]| Election::parse(bytes).map_err(|fault| unusable(&fault.say(lang)));
     if path.as_os_str() == "-" {

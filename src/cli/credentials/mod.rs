@@ -1,9 +1,8 @@
 //! `yepiao credentials`: lets the registrar generate voter credentials outside the service.
 
 use std::fs;
-use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
 use yepiao_election::participants::registrar::{PrivateList, Voters};
 use yepiao_platform::files::{TEMP_PREFIX, folder_of, sync_folder};
@@ -15,6 +14,7 @@ use super::terminal::{print, printable, shown, wrap_prose};
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
 use super::{CommandError, Exit, passphrase, random};
+use crate::cli::files::{path_option, required_path};
 
 /// The size limit for `voters.json`, enough for 200,000 voters.
 const MAX_VOTERS_BYTES: u64 = 64 << 20;
@@ -24,12 +24,7 @@ const PRIVATE: &str = "credentials.age";
 
 pub(super) fn command(lang: Language) -> Command {
     let path_argument = |name: &'static str, value: &'static str, help| {
-        Arg::new(name)
-            .long(name)
-            .value_name(value)
-            .required(true)
-            .value_parser(value_parser!(PathBuf))
-            .help(help)
+        path_option(name, value, help).required(true)
     };
     // These values must come from the posted notice, because a forged voter list could point the
     // slips at any site.
@@ -117,13 +112,6 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         Some(("slips", matches)) => export_slips(matches, lang),
         _ => Ok(Exit::Good),
     }
-}
-
-fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, CommandError> {
-    matches
-        .get_one::<PathBuf>(name)
-        .map(PathBuf::as_path)
-        .ok_or_else(|| CommandError(format!("--{name}")))
 }
 
 /// Shows the site that the slips will link to and checks it against the posted notice. A slip that

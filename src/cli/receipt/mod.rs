@@ -42,6 +42,7 @@ use super::verify::{
     parse_saved_note, read_note,
 };
 use super::{CommandError, Exit};
+use crate::cli::files::optional_path;
 
 /// The size limit for an opening, election or proof file.
 const MAX_FILE_BYTES: u64 = 16 << 20;
@@ -129,7 +130,7 @@ fn is_unpacked_record(folder: &Path) -> bool {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let path = |name: &str| matches.get_one::<PathBuf>(name).map(PathBuf::as_path);
+    let path = |name: &str| optional_path(matches, name);
     // clap requires the file.
     let file = path("file").ok_or_else(|| CommandError(String::new()))?;
     let poll = matches.get_one::<String>("poll").map(String::as_str).or_else(|| as_link(file));

@@ -20,20 +20,14 @@ use super::terminal::{print, printable, shown};
 use super::text::Chinese as _;
 use super::verify::{audited, refuse_public_record};
 use super::{CommandError, Exit, files, vault};
+use crate::cli::files::{path_option, required_path};
 
 /// The size limits for a signature and for a partial decryption.
 const MAX_SIGNATURE_BYTES: u64 = 4096;
 const MAX_DECRYPTION_BYTES: u64 = 16 << 20;
 
 pub(super) fn command(lang: Language) -> Command {
-    let many = |name: &'static str, help| {
-        Arg::new(name)
-            .long(name)
-            .value_name("FILE")
-            .action(ArgAction::Append)
-            .value_parser(value_parser!(PathBuf))
-            .help(help)
-    };
+    let many = |name: &'static str, help| path_option(name, "FILE", help).action(ArgAction::Append);
     Command::new("record")
         .about(lang.pick(
             "把保管人的签名和开票数据收进档案",
@@ -71,12 +65,12 @@ pub(super) fn command(lang: Language) -> Command {
                     ),
                 ))
                 .arg(
-                    Arg::new("out")
-                        .long("out")
-                        .value_name("FILE")
-                        .required(true)
-                        .value_parser(value_parser!(PathBuf))
-                        .help(lang.pick("新的档案写到此文件", "write the new record here")),
+                    path_option(
+                        "out",
+                        "FILE",
+                        lang.pick("新的档案写到此文件", "write the new record here"),
+                    )
+                    .required(true),
                 ),
         )
 }
@@ -86,13 +80,6 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         Some(("add", matches)) => add(matches, lang),
         _ => Ok(Exit::Good),
     }
-}
-
-fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, CommandError> {
-    matches
-        .get_one::<PathBuf>(name)
-        .map(PathBuf::as_path)
-        .ok_or_else(|| CommandError(format!("--{name}")))
 }
 
 fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {

@@ -16,6 +16,7 @@ use yepiao_election::roll::Counting;
 use yepiao_election::rules::{RuleSet, find_place};
 
 use super::{human, json};
+use crate::cli::files::path_option;
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, files, unix_seconds};
@@ -86,11 +87,7 @@ pub(super) fn command(lang: Language) -> Command {
             ),
         ))
         .arg(
-            Arg::new("decisions")
-                .long("decisions")
-                .value_name(lang.pick("文件", "FILE"))
-                .value_parser(value_parser!(PathBuf))
-                .help(lang.pick(
+            path_option("decisions", lang.pick("文件", "FILE"), lang.pick(
                     "对各行的决定（JSON，格式见 --help）",
                     "decisions about rows (JSON, see --help)",
                 )),

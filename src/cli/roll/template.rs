@@ -2,11 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{ArgMatches, Command};
 use yepiao_assembly::roll_import::template;
 use yepiao_election::language::Language;
 
 use crate::cli::files::NewFile;
+use crate::cli::files::path_option;
 use crate::cli::terminal::{print, shown};
 use crate::cli::{CommandError, Exit};
 
@@ -16,15 +17,15 @@ pub(super) fn command(lang: Language) -> Command {
             lang.pick("写出一份空白的名册模板（.xlsx）", "write an empty roll (.xlsx) to fill in"),
         )
         .arg(
-            Arg::new("out")
-                .long("out")
-                .value_name(lang.pick("文件.xlsx", "FILE.xlsx"))
-                .required(true)
-                .value_parser(value_parser!(PathBuf))
-                .help(lang.pick(
+            path_option(
+                "out",
+                lang.pick("文件.xlsx", "FILE.xlsx"),
+                lang.pick(
                     "要写的文件；已有的不会覆盖",
                     "the output file, which must not exist yet",
-                )),
+                ),
+            )
+            .required(true),
         )
 }
 

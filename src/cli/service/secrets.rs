@@ -3,12 +3,13 @@
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::{Arg, ArgAction, ArgMatches, Command};
 use yepiao_election::language::Language;
 use yepiao_platform::files::persist_new;
 use yepiao_platform::private;
 use zeroize::Zeroizing;
 
+use crate::cli::files::path_option;
 use crate::cli::files::{fault, folder_of};
 use crate::cli::terminal::{print, shown};
 use crate::cli::{CommandError, Exit, random};
@@ -17,15 +18,15 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("secrets")
         .about(lang.pick("生成服务的密钥文件", "generate a secrets file"))
         .arg(
-            Arg::new("out")
-                .long("out")
-                .value_name("FILE")
-                .required(true)
-                .value_parser(value_parser!(PathBuf))
-                .help(lang.pick(
+            path_option(
+                "out",
+                "FILE",
+                lang.pick(
                     "写到哪个新文件，只有自己可读",
                     "the file to create, readable only by you",
-                )),
+                ),
+            )
+            .required(true),
         )
         .arg(
             Arg::new("test")

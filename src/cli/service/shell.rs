@@ -7,6 +7,7 @@ use clap_complete::Shell;
 use yepiao_election::language::Language;
 
 use crate::cli::files::fault;
+use crate::cli::files::path_option;
 use crate::cli::terminal::print;
 use crate::cli::{self, CommandError, Exit};
 
@@ -20,12 +21,8 @@ pub(super) fn completions_command(lang: Language) -> Command {
 }
 
 pub(super) fn man_command(lang: Language) -> Command {
-    let out = Arg::new("out")
-        .long("out")
-        .value_name("DIR")
-        .required(true)
-        .value_parser(value_parser!(PathBuf))
-        .help(lang.pick("写到哪个文件夹", "the output folder"));
+    let out =
+        path_option("out", "DIR", lang.pick("写到哪个文件夹", "the output folder")).required(true);
 
     Command::new("man").about(lang.pick("生成 man 手册", "write the man pages")).arg(out)
 }

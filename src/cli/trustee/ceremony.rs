@@ -10,8 +10,9 @@ use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::participants::custody::{Custody, Progress, SeatFault, Step, Table};
 
 use super::key::Key;
-use super::{key_argument, path_argument, required};
+use super::key_argument;
 use crate::cli::files::NewFile;
+use crate::cli::files::{path_option, required_path};
 use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, passphrase, random, vault};
@@ -58,7 +59,7 @@ pub(super) fn command(lang: Language) -> Command {
         .long_about(long)
         .arg(key_argument(lang))
         .arg(
-            path_argument(
+            path_option(
                 "folder",
                 "DIR",
                 lang.pick("大家的文件放在这个文件夹里", "the folder with all members' messages"),
@@ -94,8 +95,8 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let key_path = required(matches, "key")?;
-    let folder = required(matches, "folder")?;
+    let key_path = required_path(matches, "key")?;
+    let folder = required_path(matches, "folder")?;
     let new_member = matches.get_one::<u32>("member");
     if new_member.is_none() && !key_path.exists() {
         let text = lang.pick(

@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::{ArgAction, ArgMatches, Command};
 use yepiao_election::json;
 use yepiao_election::language::Language;
 use yepiao_election::log::closing::{Closing, ClosingSignature};
@@ -12,8 +12,9 @@ use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
-use super::{backup_warning, key_argument, path_argument, required};
+use super::{backup_warning, key_argument};
 use crate::cli::files::NewFile;
+use crate::cli::files::{path_option, required_path};
 use crate::cli::terminal::{print, print_error, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, passphrase, vault};
@@ -29,19 +30,19 @@ pub(super) fn command(lang: Language) -> Command {
         ))
         .args(arguments(lang))
         .arg(
-            Arg::new("signature")
-                .long("signature")
-                .value_name("FILE")
-                .action(ArgAction::Append)
-                .value_parser(value_parser!(PathBuf))
-                .help(lang.pick(
+            path_option(
+                "signature",
+                "FILE",
+                lang.pick(
                     "保管人的签名；可写多次；档案里有的不用写",
                     "a trustee's signature (repeatable)",
-                )),
+                ),
+            )
+            .action(ArgAction::Append),
         )
         .arg(key_argument(lang))
         .arg(
-            path_argument(
+            path_option(
                 "out",
                 "FILE",
                 lang.pick("开票数据写到此文件", "write the partial decryption here"),
@@ -52,8 +53,8 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let key_path = required(matches, "key")?;
-    let out = required(matches, "out")?;
+    let key_path = required_path(matches, "key")?;
+    let out = required_path(matches, "out")?;
     vault::ensure_absent(out, lang)?;
     with_checked_record(matches, lang, |request| decrypt(request, key_path, out, matches, lang))
 }

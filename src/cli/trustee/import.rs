@@ -5,7 +5,8 @@ use yepiao_election::language::Language;
 use yepiao_election::participants::custody::Custody;
 use zeroize::Zeroizing;
 
-use super::{key, key_argument, name_argument, optional, path_argument, required};
+use super::{key, key_argument, name_argument};
+use crate::cli::files::{optional_path, path_option, required_path};
 use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, passphrase, vault};
@@ -23,13 +24,13 @@ pub(super) fn command(lang: Language) -> Command {
             "import a key created by belenios-tool",
         ))
         .arg(key_argument(lang))
-        .arg(single(path_argument(
+        .arg(single(path_option(
             "privkey",
             "FILE",
             lang.pick("一人一把的私钥 .privkey", "an individual private key (.privkey)"),
         )))
         .arg(
-            path_argument(
+            path_option(
                 "member-key",
                 "FILE",
                 lang.pick("共管钥匙成员的 .key", "your .key file for a joint key"),
@@ -38,11 +39,11 @@ pub(super) fn command(lang: Language) -> Command {
             .requires_all(["dkey", "trustees"]),
         )
         .arg(
-            path_argument("dkey", "FILE", lang.pick("同一成员的 .dkey", "the matching .dkey file"))
+            path_option("dkey", "FILE", lang.pick("同一成员的 .dkey", "the matching .dkey file"))
                 .requires("member-key"),
         )
         .arg(
-            path_argument(
+            path_option(
                 "trustees",
                 "FILE",
                 lang.pick("保管人名单，共管钥匙在其中", "the list of trustees with the joint key"),
@@ -55,20 +56,21 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let private = required(matches, "key")?;
+    let private = required_path(matches, "key")?;
     vault::ensure_absent(private, lang)?;
 
     let secret = |name: &str| {
-        vault::read_small(required(matches, name)?, MAX_KEY_BYTES, lang).map(Zeroizing::new)
+        vault::read_small(required_path(matches, name)?, MAX_KEY_BYTES, lang).map(Zeroizing::new)
     };
-    let (imported, file) = if let Some(file) = optional(matches, "privkey") {
+    let (imported, file) = if let Some(file) = optional_path(matches, "privkey") {
         let name = matches.get_one::<String>("name").map_or("", String::as_str);
         (Custody::of_private_key(name, &secret("privkey")?), file)
     } else {
-        let trustees = vault::read_small(required(matches, "trustees")?, MAX_TRUSTEES_BYTES, lang)?;
+        let trustees =
+            vault::read_small(required_path(matches, "trustees")?, MAX_TRUSTEES_BYTES, lang)?;
         (
             Custody::of_member(&secret("member-key")?, &secret("dkey")?, &trustees),
-            required(matches, "member-key")?,
+            required_path(matches, "member-key")?,
         )
     };
     let custody =

@@ -6,8 +6,9 @@ use yepiao_election::language::Language;
 use yepiao_election::participants::custody::Custody;
 use yepiao_election::trustees::Item;
 
-use super::{key, key_argument, name_argument, path_argument, required};
+use super::{key, key_argument, name_argument};
 use crate::cli::files::NewFile;
+use crate::cli::files::{path_option, required_path};
 use crate::cli::terminal::{print, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{CommandError, Exit, passphrase, random, vault};
@@ -20,7 +21,7 @@ pub(super) fn command(lang: Language) -> Command {
         ))
         .arg(key_argument(lang))
         .arg(
-            path_argument(
+            path_option(
                 "out",
                 "FILE",
                 lang.pick("公开的一半写到此文件", "write the public key here"),
@@ -33,8 +34,8 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let private = required(matches, "key")?;
-    let public = required(matches, "out")?;
+    let private = required_path(matches, "key")?;
+    let public = required_path(matches, "out")?;
     vault::ensure_absent(private, lang)?;
     vault::ensure_absent(public, lang)?;
     let name = matches.get_one::<String>("name").map_or("", String::as_str);

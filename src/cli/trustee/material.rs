@@ -14,7 +14,7 @@ use yepiao_election::record::{
 };
 use yepiao_election::weight::{SquareMetres, Weight};
 
-use super::required;
+use crate::cli::files::{path_option, required_path};
 use crate::cli::terminal::{print, print_error, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::verify::{
@@ -32,14 +32,12 @@ pub(super) fn arguments(lang: Language) -> [Arg; 3] {
             .required(true)
             .value_parser(value_parser!(PathBuf))
             .help(lang.pick("完整档案 full-record.zip", "the full record, full-record.zip")),
-        Arg::new("checkpoint")
-            .long("checkpoint")
-            .value_name("FILE")
-            .action(ArgAction::Append)
-            .value_parser(value_parser!(PathBuf))
-            .help(
-                lang.pick("投票期间保存的防改码；可写多次", "a checkpoint you saved (repeatable)"),
-            ),
+        path_option(
+            "checkpoint",
+            "FILE",
+            lang.pick("投票期间保存的防改码；可写多次", "a checkpoint you saved (repeatable)"),
+        )
+        .action(ArgAction::Append),
         Arg::new("later")
             .long("later")
             .value_name("FILE")
@@ -157,7 +155,7 @@ impl From<CommandError> for MaterialError {
 impl Material {
     /// Checks the whole record and the checkpoints. Prints everything that is wrong.
     fn read(matches: &ArgMatches, lang: Language) -> Result<Self, MaterialError> {
-        let path = required(matches, "record")?;
+        let path = required_path(matches, "record")?;
         let (_, audited) = audited(path, lang)?;
         refuse_public_record(path, &audited, lang)?;
         let known = KnownLog::of(matches, &audited, lang)?;

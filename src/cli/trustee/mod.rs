@@ -12,12 +12,11 @@ mod keygen;
 mod material;
 mod sign;
 
-use std::path::{Path, PathBuf};
-
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
 
 use super::{CommandError, Exit};
+use crate::cli::files::path_option;
 
 pub(super) fn command(lang: Language) -> Command {
     let about = lang.pick(
@@ -60,23 +59,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     }
 }
 
-/// An argument that names a file or a folder.
-fn path_argument(name: &'static str, value: &'static str, help: &'static str) -> Arg {
-    Arg::new(name).long(name).value_name(value).value_parser(value_parser!(PathBuf)).help(help)
-}
-
-/// The path passed for an argument, if any. clap enforces the required ones.
-fn optional<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
-    matches.get_one::<PathBuf>(name).map(PathBuf::as_path)
-}
-
-fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, CommandError> {
-    optional(matches, name).ok_or_else(|| CommandError(format!("--{name}")))
-}
-
 /// The `--key` option.
 fn key_argument(lang: Language) -> Arg {
-    path_argument(
+    path_option(
         "key",
         "FILE",
         lang.pick("自己的钥匙文件（用口令加密）", "your passphrase-protected key file"),

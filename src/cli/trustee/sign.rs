@@ -12,9 +12,10 @@ use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
-use super::{backup_warning, key_argument, path_argument, required};
+use super::{backup_warning, key_argument};
 use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
+use crate::cli::files::{path_option, required_path};
 use crate::cli::terminal::{print, print_error, shown, wrap_prose};
 use crate::cli::{CommandError, Exit, passphrase, vault};
 
@@ -43,15 +44,15 @@ pub(super) fn command(lang: Language) -> Command {
         )
         .arg(key_argument(lang))
         .arg(
-            path_argument("out", "FILE", lang.pick("签名写到此文件", "write the signature here"))
+            path_option("out", "FILE", lang.pick("签名写到此文件", "write the signature here"))
                 .required(true),
         )
         .arg(passphrase::argument(lang))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let key_path = required(matches, "key")?;
-    let out = required(matches, "out")?;
+    let key_path = required_path(matches, "key")?;
+    let out = required_path(matches, "out")?;
     vault::ensure_absent(out, lang)?;
     with_checked_record(matches, lang, |request| match compare_digits(request, matches, lang)? {
         Some(exit) => Ok(exit),

@@ -3,7 +3,7 @@
 
 use serde::{Serialize, Serializer};
 use yepiao_election::archive::{Comparison, Timestamp};
-use yepiao_election::audit::{CheckResult, Report, Stage, Status, Totals};
+use yepiao_election::audit::{CheckResult, Report, Stage, Totals};
 use yepiao_election::language::Language;
 
 use super::against::Against;
@@ -230,12 +230,7 @@ fn totals(report: &Report) -> Option<Numbers<'_>> {
 pub(super) fn check(result: &CheckResult) -> CheckObject {
     CheckObject {
         check: result.check.code(),
-        status: match result.status {
-            Status::Passed => "passed",
-            Status::Failed => "failed",
-            Status::NotReached => "not_reached",
-            Status::Impossible => "impossible",
-        },
+        status: result.status.code(),
         examined: result.examined,
         failures: result.failures,
         findings: result

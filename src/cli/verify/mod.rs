@@ -50,6 +50,7 @@ use super::files::as_link;
 use super::terminal::{print, shown};
 use super::vault::ensure_absent;
 use super::{CommandError, Exit};
+use crate::cli::files::optional_path;
 
 /// The format of the report on standard output.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -181,12 +182,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     };
     let url = as_link(argument);
     let path = url.map_or(argument.as_path(), |url| Path::new(link::without_fragment(url)));
-    let older = matches.get_one::<PathBuf>("against").map(PathBuf::as_path);
+    let older = optional_path(matches, "against");
     let style = Style::choose(matches);
     let as_json = style == Style::Json;
 
-    let [checkpoint, sheet] =
-        ["checkpoint", "report"].map(|name| matches.get_one::<PathBuf>(name).map(PathBuf::as_path));
+    let [checkpoint, sheet] = ["checkpoint", "report"].map(|name| optional_path(matches, name));
     let [mut receipts, later, stamps, extracts] =
         ["receipt", "later", "stamp", "extract"].map(|name| {
             matches

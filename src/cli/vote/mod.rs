@@ -38,6 +38,7 @@ use super::files::{self, NewFile};
 use super::terminal::{print, print_error, printable};
 use super::text::Chinese as _;
 use super::{CommandError, Exit, random, vault};
+use crate::cli::files::optional_path;
 
 pub(super) fn command(lang: Language) -> Command {
     let file = |name: &'static str, zh, en| {
@@ -187,7 +188,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
         return Err(VoteError::new(what));
     }
 
-    let path = matches.get_one::<PathBuf>("receipt").map(PathBuf::as_path);
+    let path = optional_path(matches, "receipt");
     if let Some(path) = path {
         // Fail now if the receipt cannot be saved, before the ballot is cast.
         drop(NewFile::create(path, lang)?);

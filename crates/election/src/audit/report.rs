@@ -91,6 +91,18 @@ pub enum Status {
     Impossible,
 }
 
+impl Status {
+    /// The stable code.
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::Passed => "passed",
+            Self::Failed => "failed",
+            Self::NotReached => "not_reached",
+            Self::Impossible => "impossible",
+        }
+    }
+}
+
 /// A fault and its location.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {

@@ -23,6 +23,7 @@ use dialogue::Dialogue;
 use machine::Machine;
 use yepiao_election::language::Language;
 
+use crate::cli::files::optional_path;
 use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
@@ -127,7 +128,7 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let machine = Machine::new(matches.get_one::<PathBuf>("root").map(PathBuf::as_path), lang)?;
+    let machine = Machine::new(optional_path(matches, "root"), lang)?;
     let dialogue = Dialogue { matches, is_interactive: !matches.get_flag("yes"), lang };
     if dialogue.is_interactive && !std::io::stdin().is_terminal() {
         return Err(CommandError(

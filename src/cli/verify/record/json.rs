@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use serde_json::Value;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::audit::{Report, Status};
+use yepiao_election::audit::Report;
 use yepiao_election::certificate::Sentence;
 use yepiao_election::disclosure::{Disclosure, Level};
 use yepiao_election::envelope::EnvelopeCounts;
@@ -374,12 +374,7 @@ fn list_receipts(given: &Given<'_>, checked: &Checked) -> Vec<KeptReceipt> {
 fn check_object(result: &RecordCheckResult) -> RecordCheckObject<'_> {
     RecordCheckObject {
         check: result.check.code(),
-        status: match result.status {
-            Status::Passed => "passed",
-            Status::Failed => "failed",
-            Status::NotReached => "not_reached",
-            Status::Impossible => "impossible",
-        },
+        status: result.status.code(),
         examined: result.examined,
         failures: result.failures,
         findings: result
