@@ -1,10 +1,7 @@
 //! Replaces `service` in a build without that feature. Each service command tells the user to run
 //! the full binary.
 
-use clap::{Arg, ArgMatches, Command};
-use yepiao_election::language::Language;
-
-use super::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 /// The commands of the service.
 const NAMES: [&str; 17] = [

@@ -9,11 +9,9 @@ use ureq::config::ConfigBuilder;
 use ureq::http::{Request, Response};
 use ureq::tls::RootCerts;
 use ureq::typestate::AgentScope;
-use yepiao_election::language::Language;
 use yepiao_server::outside::gateway::configure_tls;
 
-use super::CommandError;
-use super::terminal::printable;
+use crate::cli::prelude::*;
 
 /// The time limit for an ordinary request.
 const TIMEOUT: Duration = Duration::from_secs(60);

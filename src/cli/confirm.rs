@@ -7,10 +7,8 @@
 use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 
 use yepiao_crypto::hash::Digest;
-use yepiao_election::language::Language;
 
-use super::CommandError;
-use super::terminal::printable;
+use crate::cli::prelude::*;
 
 /// The maximum length of an input line.
 const MAX_LINE_BYTES: u64 = 4096;

@@ -3,16 +3,14 @@
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgMatches, value_parser};
+use clap::value_parser;
 use tempfile::NamedTempFile;
 use yepiao_assembly::encoding;
-use yepiao_election::language::Language;
 pub(super) use yepiao_platform::files::folder_of;
 use yepiao_platform::files::{persist_new, shared_temp_file_in};
 use yepiao_platform::{private, shell};
 
-use super::CommandError;
-use super::terminal::{printable, shown};
+use crate::cli::prelude::*;
 
 /// An option that names a file or a folder.
 pub(super) fn path_option(name: &'static str, value_name: &'static str, help: &'static str) -> Arg {

@@ -18,6 +18,7 @@ mod demo;
 mod files;
 mod help;
 mod passphrase;
+mod prelude;
 #[cfg(feature = "service")]
 mod qr;
 mod receipt;

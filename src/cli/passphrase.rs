@@ -3,13 +3,11 @@
 
 use std::path::Path;
 
-use clap::{Arg, ArgMatches};
-use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
-use super::terminal::{printable, shown};
-use super::{CommandError, vault};
+use super::vault;
 use crate::cli::files::{optional_path, path_option};
+use crate::cli::prelude::*;
 
 /// The minimum length of a new passphrase, since scrypt only slows guessing down.
 const MIN_CHARS: usize = 8;

@@ -7,18 +7,17 @@ use std::fs::{self, File, TryLockError};
 use std::io::{self, Read, Write};
 use std::path::Path;
 
-use clap::{Arg, ArgMatches, value_parser};
+use clap::value_parser;
 use tempfile::NamedTempFile;
 use yepiao_crypto::age::{self, AgeFault, Work};
-use yepiao_election::language::Language;
 use yepiao_platform::files::{FileLock, has_links, persist_new, sync_folder};
 use yepiao_platform::private;
 use zeroize::Zeroizing;
 
 use super::files::{fault, folder_of};
-use super::terminal::{print_error, shown};
+use super::random;
 use super::text::Chinese as _;
-use super::{CommandError, random};
+use crate::cli::prelude::*;
 
 /// The size limit for a private file, enough for the credentials of 200,000 voters.
 pub(super) const MAX_VAULT_BYTES: u64 = 64 << 20;

@@ -146,7 +146,7 @@ const RESTRICTIONS: &[Restriction] = &[
 const NAMES: &[&str] = &["OsRng", "SysRng", "ThreadRng"];
 
 /// Commands that an auditor must be able to trust after reading only `election` and `crypto`.
-const AUDITABLE_COMMANDS: &[&str] = &["src/cli/verify", "src/cli/trustee"];
+const AUDITABLE_COMMANDS: &[&str] = &["src/cli/verify", "src/cli/trustee", "src/cli/prelude.rs"];
 
 /// The crates that those commands may not use.
 const ABOVE_ELECTION: &[&str] = &[

@@ -5,6 +5,7 @@
 //! |---|---|
 //! | [`server`] | starts and stops the service |
 //! | [`signals`] | tells the demo and the tour when to stop |
+//! | [`prelude`] | the imports that most handlers need |
 //! | [`views`] | JSON types that several routes share |
 //! | [`http`] | requests and replies; [`http::call`] handles one request: caller, transaction, errors |
 //! | [`state`] | what all requests share: the [`Service`], transactions, caches and limits |
@@ -18,6 +19,7 @@
 pub mod background;
 pub mod http;
 pub mod outside;
+pub mod prelude;
 pub mod render;
 mod server;
 pub mod signals;
@@ -45,7 +47,7 @@ pub use state::simulation::Simulation;
 pub use state::start_fault::StartFault;
 pub use state::tour::{Job, JobFailure, SpareSlip, Tour};
 
-// Imports that most handlers need.
+// The types in which handlers are written.
 pub use crate::http::access::{Access, Callers, Public};
 pub use crate::http::body::Body;
 pub use crate::http::call::{Answer, Call, NO_BODY, PendingAnswer, StaffCall};

@@ -2,18 +2,17 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use yepiao_election::ballot::check::check;
 use yepiao_election::ballot::hints::{HintedBallot, check_batch};
 use yepiao_election::ballot::tracker;
 use yepiao_election::credential::CredentialList;
-use yepiao_election::language::Language;
 
 use super::{election, election_argument};
+use crate::cli::files;
 use crate::cli::files::{optional_path, path_option};
-use crate::cli::terminal::{print, print_error, shown};
+use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
-use crate::cli::{CommandError, Exit, files};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("check")

@@ -3,7 +3,6 @@
 use std::io::Write as _;
 use std::path::Path;
 
-use clap::{ArgMatches, Command};
 use yepiao_crypto::group::Point;
 use yepiao_crypto::seed::Seed;
 use yepiao_election::ballot::hints::Hints;
@@ -11,15 +10,14 @@ use yepiao_election::ballot::make::{Sealer, Selection};
 use yepiao_election::ballot::tracker;
 use yepiao_election::credential::PrivateCredential;
 use yepiao_election::json;
-use yepiao_election::language::Language;
 use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
 use super::{election, election_argument};
+use crate::cli::files;
 use crate::cli::files::{optional_path, path_option};
-use crate::cli::terminal::{print_error, shown};
+use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
-use crate::cli::{CommandError, Exit, files};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("make")

@@ -5,19 +5,17 @@ mod make;
 
 use std::path::Path;
 
-use clap::{Arg, ArgMatches, Command};
 #[cfg(feature = "service")]
 pub(super) use make::{CHOICES_FORMAT, read_choices};
 use yepiao_election::archive::{Payload, Reader};
 use yepiao_election::credential::CredentialList;
-use yepiao_election::language::Language;
 use yepiao_election::parameters::Election;
 
-use super::terminal::shown;
+use super::files;
 use super::text::Chinese as _;
 use super::verify::{FileError, Input};
-use super::{CommandError, Exit, files};
 use crate::cli::files::{optional_path, path_option};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("ballot")

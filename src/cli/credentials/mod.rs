@@ -2,19 +2,18 @@
 
 use std::fs;
 
-use clap::{Arg, ArgMatches, Command};
-use yepiao_election::language::Language;
 use yepiao_election::participants::registrar::{PrivateList, Voters};
 use yepiao_platform::files::{TEMP_PREFIX, folder_of, sync_folder};
 use yepiao_platform::private::portable_temp_folder_in;
 
 use super::confirm::{Confirmation, confirm_value};
 use super::files::{as_argument, as_utf8, fault};
-use super::terminal::{print, printable, shown, wrap_prose};
+use super::terminal::wrap_prose;
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
-use super::{CommandError, Exit, passphrase, random};
+use super::{passphrase, random};
 use crate::cli::files::{path_option, required_path};
+use crate::cli::prelude::*;
 
 /// The size limit for `voters.json`, enough for 200,000 voters.
 const MAX_VOTERS_BYTES: u64 = 64 << 20;

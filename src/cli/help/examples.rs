@@ -1,8 +1,8 @@
 //! The examples on each command's help page.
 
-use clap::Command;
 use clap::builder::StyledStr;
-use yepiao_election::language::Language;
+
+use crate::cli::prelude::*;
 
 /// A command with subcommands shows only the first few of their examples.
 const MAX_EXAMPLES: usize = 2;

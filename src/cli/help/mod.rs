@@ -2,9 +2,7 @@
 
 mod examples;
 
-use clap::Command;
-use yepiao_election::language::{Language, Text};
-
+use crate::cli::prelude::*;
 use crate::cli::terminal::wrap_hanging;
 
 const GROUPS: [(Text, &[&str]); 5] = [

@@ -19,13 +19,12 @@ mod online;
 
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 #[cfg(feature = "service")]
 pub(super) use online::proof;
 use serde_json::{Value, json};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
-use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::note::NoteKey;
 use yepiao_election::log::opening::Opening;
@@ -34,15 +33,15 @@ use yepiao_election::parameters::Election;
 use yepiao_election::record::files::MANIFEST;
 
 use super::files::{as_link, as_utf8};
-use super::terminal::{json_line, print, printable, shown, wrap_hanging};
+use super::terminal::{json_line, wrap_hanging};
 use super::text::Chinese;
 use super::vault::read_small;
 use super::verify::{
     BAD, GOOD, OTHER_POLL, ReceiptAudit, audit_receipt, check, names_other_poll, paint,
     parse_saved_note, read_note,
 };
-use super::{CommandError, Exit};
 use crate::cli::files::optional_path;
+use crate::cli::prelude::*;
 
 /// The size limit for an opening, election or proof file.
 const MAX_FILE_BYTES: u64 = 16 << 20;

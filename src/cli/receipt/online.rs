@@ -3,9 +3,8 @@
 use yepiao_crypto::hash::Digest;
 
 use super::{ELECTION, Findings, Inputs, MAX_MESSAGE_CHARS, OPENING, hashes};
-use crate::cli::CommandError;
 use crate::cli::client::{Client, RequestError};
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 
 /// Extracts the origin and poll ID from a public page URL or a ballot link. The fragment is secret,
 /// so it is dropped.

@@ -5,10 +5,9 @@ use std::fs::File;
 use std::io::{self, BufWriter, Read, Seek, Write as _};
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use yepiao_election::archive::{Reader, Tip, Writer};
 use yepiao_election::json;
-use yepiao_election::language::Language;
 use yepiao_election::log::closing::Closing;
 use yepiao_election::participants::custody::{Contribution, SignedStatement};
 use yepiao_election::record::{
@@ -16,11 +15,11 @@ use yepiao_election::record::{
 };
 use yepiao_election::tally::PartialDecryption;
 
-use super::terminal::{print, printable, shown};
 use super::text::Chinese as _;
 use super::verify::{audited, refuse_public_record};
-use super::{CommandError, Exit, files, vault};
+use super::{files, vault};
 use crate::cli::files::{path_option, required_path};
+use crate::cli::prelude::*;
 
 /// The size limits for a signature and for a partial decryption.
 const MAX_SIGNATURE_BYTES: u64 = 4096;

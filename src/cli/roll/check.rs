@@ -6,20 +6,19 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use yepiao_assembly::roll_import::{
     Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, RowCode, WordMeaning,
     check_names_are_unmasked, describe_missing_columns, preview, read,
 };
-use yepiao_election::language::Language;
 use yepiao_election::roll::Counting;
 use yepiao_election::rules::{RuleSet, find_place};
 
 use super::{human, json};
 use crate::cli::files::path_option;
-use crate::cli::terminal::{print, printable, shown};
+use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
-use crate::cli::{CommandError, Exit, files, unix_seconds};
+use crate::cli::{files, unix_seconds};
 
 /// China's UTC offset. The local date determines who is a minor.
 const UTC_OFFSET_HOURS: i8 = 8;

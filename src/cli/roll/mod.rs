@@ -5,10 +5,7 @@ mod human;
 mod json;
 mod template;
 
-use clap::{ArgMatches, Command};
-use yepiao_election::language::Language;
-
-use super::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("roll")

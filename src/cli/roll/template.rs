@@ -2,14 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::{ArgMatches, Command};
 use yepiao_assembly::roll_import::template;
-use yepiao_election::language::Language;
 
 use crate::cli::files::NewFile;
 use crate::cli::files::path_option;
-use crate::cli::terminal::{print, shown};
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("template")

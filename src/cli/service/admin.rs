@@ -2,9 +2,8 @@
 
 use std::path::PathBuf;
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use yepiao_assembly::message::set::TemplateSet;
-use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::convening::log::RestoreVerdict;
 use yepiao_server::{Provider, Service};
@@ -14,9 +13,9 @@ use yepiao_store::ids::{CommunityId, PollId};
 use super::backup::{cannot_read, describe_store_error};
 use super::restore::{LostPolls, check_complete, describe_undone_changes};
 use super::{describe_start_fault, erase, options, sms};
-use crate::cli::terminal::{print, print_error, printable, shown};
+use crate::cli::files;
+use crate::cli::prelude::*;
 use crate::cli::verify::parse_saved_note;
-use crate::cli::{CommandError, Exit, files};
 
 pub(super) fn command(lang: Language) -> Command {
     let invite = options::with_service(Command::new("invite"), lang)

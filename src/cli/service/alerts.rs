@@ -1,12 +1,9 @@
 //! The option `--alert-url`, and `yepiao admin alert-test`.
 
-use clap::{Arg, ArgMatches, Command};
-use yepiao_election::language::{Language, Text};
 use yepiao_server::AlertWebhook;
 
+use crate::cli::prelude::*;
 use crate::cli::service::options;
-use crate::cli::terminal::print;
-use crate::cli::{CommandError, Exit};
 
 pub(super) fn url_arg(lang: Language) -> Arg {
     Arg::new("alert-url")

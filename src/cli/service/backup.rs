@@ -5,10 +5,9 @@ use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
-use yepiao_election::language::{Language, Text};
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::upkeep::moving;
 use yepiao_platform::files::{persist_new, sync_folder};
@@ -18,8 +17,8 @@ use yepiao_store::{self as store, BackupError, Connection, StoreError, TimeDelta
 
 use super::{describe_start_fault, options, rotate};
 use crate::cli::files::{fault, folder_of};
-use crate::cli::terminal::{print, print_error, shown};
-use crate::cli::{CommandError, Exit, unix_seconds};
+use crate::cli::prelude::*;
+use crate::cli::unix_seconds;
 
 /// The name prefix of the temporary files and folders that backups and restores create.
 pub(super) const UNFINISHED_PREFIX: &str = ".yepiao-unfinished-";

@@ -1,11 +1,8 @@
 //! The option `--cors-origins`.
 
-use clap::{Arg, ArgMatches};
-use yepiao_election::language::Language;
 use yepiao_server::http::cors::{AllowedOrigins, OriginError};
 
-use crate::cli::CommandError;
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 
 const OPTION: &str = "cors-origins";
 

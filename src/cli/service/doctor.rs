@@ -2,8 +2,6 @@
 
 use std::io::IsTerminal as _;
 
-use clap::{Arg, ArgAction, ArgMatches, Command};
-use yepiao_election::language::Language;
 use yepiao_flows::base::clock::Tolerance;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::base::vault::Vault;
@@ -12,9 +10,8 @@ use yepiao_server::{Keys, SmsSender, check_identity};
 use yepiao_store::Connection;
 use yepiao_store::base::public_url;
 
+use crate::cli::prelude::*;
 use crate::cli::service::{options, sms};
-use crate::cli::terminal::{print, printable};
-use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)

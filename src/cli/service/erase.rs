@@ -1,14 +1,11 @@
 //! `yepiao admin erase-community`: erases the data of a community that is leaving the service.
 
-use clap::{Arg, ArgMatches, Command};
-use yepiao_election::language::{Language, Text};
 use yepiao_flows::upkeep::retention::community::EraseOutcome;
 use yepiao_server::Service;
 use yepiao_store::ids::CommunityId;
 
 use super::{describe_start_fault, options};
-use crate::cli::terminal::{print, printable};
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     let confirm = lang.pick(

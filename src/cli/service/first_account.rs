@@ -3,13 +3,11 @@
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
-use clap::{Arg, ArgMatches};
-use yepiao_election::language::Language;
 use yepiao_platform::shell::{self, quote};
 use yepiao_server::{Service, StartFault};
 
+use crate::cli::prelude::*;
 use crate::cli::service::{first_start, serve};
-use crate::cli::terminal::{print_error, shown};
 
 const INVITE_ARGUMENTS: &str = "admin invite --role operator";
 

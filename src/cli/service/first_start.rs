@@ -4,15 +4,12 @@
 use std::fs::File;
 use std::path::{Path, PathBuf};
 
-use clap::ArgMatches;
-use yepiao_election::language::Language;
 use yepiao_platform::files::{lock_folder, sync_folder};
 use yepiao_store as store;
 
-use crate::cli::CommandError;
 use crate::cli::files::{fault, folder_of};
+use crate::cli::prelude::*;
 use crate::cli::service::{options, secrets, serve};
-use crate::cli::terminal::shown;
 
 /// `.gitignore` and `.dockerignore` must match this name.
 const SECRETS_FILE_NAME: &str = "secrets.toml";

@@ -28,11 +28,10 @@ mod sms;
 mod strip_pdf;
 mod time_stamps;
 
-use clap::{ArgMatches, Command};
-use yepiao_election::language::{Language, Text};
 use yepiao_server::StartFault;
 
-use super::{CommandError, Exit, demo, vote};
+use super::{demo, vote};
+use crate::cli::prelude::*;
 
 const INVALID_PUBLIC_URL: Text = [
     "公开网址（--public-url）不对：请写成 https://vote.example.cn 这样，域名后面不要再加别的。只有 localhost 可以用 http://",

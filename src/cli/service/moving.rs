@@ -1,14 +1,12 @@
 //! `yepiao move --to postgres://…`: moves a stopped service from SQLite to PostgreSQL.
 
-use clap::{Arg, ArgMatches, Command};
 use rand_core::Rng as _;
-use yepiao_election::language::Language;
 use yepiao_flows::upkeep::moving::{self, MoveError, MoveOutcome};
 use yepiao_store::{self as store, Connection};
 
 use super::{describe_start_fault, options};
-use crate::cli::terminal::{print, printable};
-use crate::cli::{CommandError, Exit, random};
+use crate::cli::prelude::*;
+use crate::cli::random;
 
 pub(super) fn command(lang: Language) -> Command {
     let to = Arg::new("to")

@@ -1,10 +1,6 @@
 //! `yepiao openapi`: prints the OpenAPI document, generated from the routes.
 
-use clap::{Arg, ArgAction, ArgMatches, Command};
-use yepiao_election::language::Language;
-
-use crate::cli::terminal::print;
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     let election = Arg::new("election").long("election").action(ArgAction::SetTrue).help(

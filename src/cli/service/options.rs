@@ -4,8 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::parser::ValueSource;
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-use yepiao_election::language::Language;
+use clap::value_parser;
 use yepiao_election::rules::{HolidayTable, RulesFault};
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::voting::convening::log::continuity::Replication;
@@ -13,9 +12,9 @@ use yepiao_server::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Tim
 use yepiao_store::{self as store, Connection, Link, TimeDelta, Timestamp};
 use zeroize::Zeroizing;
 
+use crate::cli::files;
+use crate::cli::prelude::*;
 use crate::cli::service::{first_start, simulation};
-use crate::cli::terminal::{print, print_error, printable, shown};
-use crate::cli::{CommandError, Exit, files};
 use crate::pages::PAGES;
 
 /// Adds the option `--database`.

@@ -3,13 +3,12 @@
 
 use std::path::PathBuf;
 
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::language::Language;
 
 use crate::cli::files::{NewFile, create_folder};
-use crate::cli::terminal::print;
-use crate::cli::{CommandError, Exit, version};
+use crate::cli::prelude::*;
+use crate::cli::version;
 use crate::pages::PAGES;
 
 pub(super) fn command(lang: Language) -> Command {

@@ -4,17 +4,14 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use clap::ArgMatches;
-use yepiao_election::language::Language;
 use yepiao_flows::upkeep::moving;
 use yepiao_server::BackupFolder;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::{self as store, Connection, DumpError, TimeDelta, Timestamp};
 
 use crate::cli::files::fault;
+use crate::cli::prelude::*;
 use crate::cli::service::{backup, options, restore};
-use crate::cli::terminal::{print, printable, shown};
-use crate::cli::{CommandError, Exit};
 
 const DEFAULT_KEEP_COUNT: usize = 14;
 

@@ -1,17 +1,14 @@
 //! `yepiao admin second-factor`, `sign-in-code`, `set-phone` and `remove-authenticator`: turn
 //! sign-in codes on or off, and help staff who cannot get a code.
 
-use clap::{Arg, ArgMatches, Command};
 use yepiao_assembly::message::set::StaffText;
-use yepiao_election::language::Language;
 use yepiao_flows::accounts::second_factor::Readiness;
 use yepiao_flows::owners::codes::staff::OPERATOR_CODE_MINUTES;
 use yepiao_server::{Service, SmsError};
 use yepiao_store::ids::AccountId;
 
 use super::{describe_start_fault, options, sms};
-use crate::cli::terminal::{print, printable};
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn commands(lang: Language) -> [Command; 4] {
     let command = |name: &'static str, zh, en| {

@@ -3,16 +3,14 @@
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgAction, ArgMatches, Command};
-use yepiao_election::language::Language;
 use yepiao_platform::files::persist_new;
 use yepiao_platform::private;
 use zeroize::Zeroizing;
 
 use crate::cli::files::path_option;
 use crate::cli::files::{fault, folder_of};
-use crate::cli::terminal::{print, shown};
-use crate::cli::{CommandError, Exit, random};
+use crate::cli::prelude::*;
+use crate::cli::random;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("secrets")

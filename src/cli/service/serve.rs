@@ -4,16 +4,14 @@ use std::io::IsTerminal as _;
 use std::net::TcpListener;
 
 use clap::parser::ValueSource;
-use clap::{Arg, ArgGroup, ArgMatches, Command, value_parser};
+use clap::{ArgGroup, value_parser};
 use tracing_subscriber::EnvFilter;
 use yepiao_api::ROUTES;
-use yepiao_election::language::Language;
 use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 use yepiao_server::{Service, StartFault};
 
 use super::{describe_start_fault, first_account, first_start, options};
-use crate::cli::terminal::print_error;
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("serve"), lang)

@@ -1,9 +1,6 @@
 //! Stands in for `yepiao setup` on Windows and macOS, which have no systemd to configure.
 
-use clap::{Arg, ArgMatches, Command};
-use yepiao_election::language::Language;
-
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     // Accept any options, so that a command copied from the manual gets the explanation too.

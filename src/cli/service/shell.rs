@@ -2,14 +2,13 @@
 
 use std::path::PathBuf;
 
-use clap::{Arg, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use clap_complete::Shell;
-use yepiao_election::language::Language;
 
+use crate::cli;
 use crate::cli::files::fault;
 use crate::cli::files::path_option;
-use crate::cli::terminal::print;
-use crate::cli::{self, CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn completions_command(lang: Language) -> Command {
     let shell =

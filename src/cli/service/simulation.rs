@@ -3,15 +3,14 @@
 use std::path::PathBuf;
 use std::sync::OnceLock;
 
-use clap::{Arg, ArgMatches, value_parser};
-use yepiao_election::language::Language;
+use clap::value_parser;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_server::state::simulation::StandingClock;
 use yepiao_server::{Simulation, StartFault};
 use yepiao_store::Timestamp;
 
 use super::{backup, describe_start_fault, options};
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 
 /// Stands in for the system time in a command that does not open the service.
 static COMMAND_TIME: OnceLock<Timestamp> = OnceLock::new();

@@ -2,17 +2,14 @@
 
 use std::io::{BufRead as _, IsTerminal as _, Read as _};
 
-use clap::{Arg, ArgMatches, Command};
 use yepiao_assembly::message::set::TemplateSet;
-use yepiao_election::language::Language;
 use yepiao_server::{
     Keys, Provider, ProviderSettings, Service, SmsError, SmsSender, StartFault, Way,
 };
 use zeroize::Zeroizing;
 
 use super::{describe_start_fault, options};
-use crate::cli::terminal::{print, print_error, printable};
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 /// The longest line that is read as a phone number, in bytes.
 const MAX_LINE_BYTES: u64 = 200;

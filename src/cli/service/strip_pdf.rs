@@ -8,11 +8,10 @@ use std::io::{self, Read as _, Write as _};
 use std::time::{Duration, Instant};
 use std::{process, thread};
 
-use clap::Command;
 use lopdf::xref::XrefEntry;
 use lopdf::{Dictionary, Document, Object, ObjectId};
 
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 const MAX_MEMORY_BYTES: usize = 400 * 1024 * 1024;
 const MAX_TIME: Duration = Duration::from_secs(20);

@@ -1,9 +1,9 @@
 //! The option `--tsa-url`.
 
-use clap::{Arg, ArgMatches};
-use yepiao_election::language::{Language, Text};
 use yepiao_flows::base::secrets::{Secrets, StampLogin};
 use yepiao_server::{Keys, StampAuthority};
+
+use crate::cli::prelude::*;
 
 pub(super) fn url_arg(lang: Language) -> Arg {
     Arg::new("tsa-url")

@@ -1,10 +1,7 @@
 //! `yepiao trustee check`: checks the whole record and shows what would be signed.
 
-use clap::{ArgMatches, Command};
-use yepiao_election::language::Language;
-
 use super::material::{arguments, with_checked_record};
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("check")

@@ -3,9 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::{ArgAction, ArgMatches, Command};
 use yepiao_election::json;
-use yepiao_election::language::Language;
 use yepiao_election::log::closing::{Closing, ClosingSignature};
 use yepiao_election::participants::custody::SignedStatement;
 use yepiao_election::record::ToDecrypt;
@@ -15,9 +13,10 @@ use super::material::{arguments, with_checked_record};
 use super::{backup_warning, key_argument};
 use crate::cli::files::NewFile;
 use crate::cli::files::{path_option, required_path};
-use crate::cli::terminal::{print, print_error, shown, wrap_prose};
+use crate::cli::prelude::*;
+use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
-use crate::cli::{CommandError, Exit, passphrase, vault};
+use crate::cli::{passphrase, vault};
 
 /// The size limit for a signature file.
 const MAX_SIGNATURE_BYTES: u64 = 4096;

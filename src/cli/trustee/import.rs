@@ -1,15 +1,14 @@
 //! `yepiao trustee import`: imports a `belenios-tool` key and encrypts it with a passphrase.
 
-use clap::{Arg, ArgMatches, Command};
-use yepiao_election::language::Language;
 use yepiao_election::participants::custody::Custody;
 use zeroize::Zeroizing;
 
 use super::{key, key_argument, name_argument};
 use crate::cli::files::{optional_path, path_option, required_path};
-use crate::cli::terminal::{print, shown, wrap_prose};
+use crate::cli::prelude::*;
+use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
-use crate::cli::{CommandError, Exit, passphrase, vault};
+use crate::cli::{passphrase, vault};
 
 /// The size limit for a `belenios-tool` private file. A share takes about a kilobyte.
 const MAX_KEY_BYTES: u64 = 1 << 16;

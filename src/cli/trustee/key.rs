@@ -2,16 +2,14 @@
 
 use std::path::Path;
 
-use clap::ArgMatches;
-use yepiao_election::language::Language;
 use yepiao_election::participants::custody::Custody;
 use yepiao_election::record::ToDecrypt;
 use zeroize::Zeroizing;
 
-use crate::cli::terminal::shown;
+use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
 use crate::cli::vault::{NewVault, Vault};
-use crate::cli::{CommandError, passphrase, random, vault};
+use crate::cli::{passphrase, random, vault};
 
 /// Writes a key file under a temporary name and verifies it by reading it back.
 pub(super) fn create<'p>(

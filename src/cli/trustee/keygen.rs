@@ -1,17 +1,16 @@
 //! `yepiao trustee keygen`: makes a single trustee's key.
 
-use clap::{ArgMatches, Command};
 use yepiao_election::json;
-use yepiao_election::language::Language;
 use yepiao_election::participants::custody::Custody;
 use yepiao_election::trustees::Item;
 
 use super::{key, key_argument, name_argument};
 use crate::cli::files::NewFile;
 use crate::cli::files::{path_option, required_path};
-use crate::cli::terminal::{print, printable, shown, wrap_prose};
+use crate::cli::prelude::*;
+use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
-use crate::cli::{CommandError, Exit, passphrase, random, vault};
+use crate::cli::{passphrase, random, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")

@@ -12,11 +12,8 @@ mod keygen;
 mod material;
 mod sign;
 
-use clap::{Arg, ArgMatches, Command};
-use yepiao_election::language::Language;
-
-use super::{CommandError, Exit};
 use crate::cli::files::path_option;
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     let about = lang.pick(

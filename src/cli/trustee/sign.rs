@@ -6,8 +6,6 @@
 
 use std::path::Path;
 
-use clap::{Arg, ArgAction, ArgMatches, Command};
-use yepiao_election::language::Language;
 use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
@@ -16,8 +14,9 @@ use super::{backup_warning, key_argument};
 use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
 use crate::cli::files::{path_option, required_path};
-use crate::cli::terminal::{print, print_error, shown, wrap_prose};
-use crate::cli::{CommandError, Exit, passphrase, vault};
+use crate::cli::prelude::*;
+use crate::cli::terminal::wrap_prose;
+use crate::cli::{passphrase, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("sign")

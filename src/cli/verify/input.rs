@@ -8,13 +8,12 @@ use std::io::{self, BufRead as _, BufReader, Read, Seek, SeekFrom};
 use std::path::Path;
 
 use yepiao_crypto::hash::{Digest, Hasher};
-use yepiao_election::language::Language;
 use yepiao_election::log::note::NoteFault;
 use yepiao_election::record::container::ContainerFault;
 
 use super::sheet::group_digits;
 use crate::cli::files::as_link;
-use crate::cli::terminal::{printable, shown};
+use crate::cli::prelude::*;
 use crate::cli::text::Chinese as _;
 
 /// Every archive starts with the name of its first member. A file without this prefix is not

@@ -33,7 +33,7 @@ use std::io::{self, BufReader, IsTerminal as _};
 use std::path::{Path, PathBuf};
 
 use against::{Against, ComparisonError};
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 pub(super) use human::{BAD, GOOD, check, paint};
 use input::ErrorTracker;
 pub(super) use input::{FileError, Input};
@@ -44,13 +44,11 @@ pub(super) use record::{
 };
 use subject::{Contents, Subject};
 use yepiao_election::audit::{Report, audit};
-use yepiao_election::language::Language;
 
 use super::files::as_link;
-use super::terminal::{print, shown};
 use super::vault::ensure_absent;
-use super::{CommandError, Exit};
 use crate::cli::files::optional_path;
+use crate::cli::prelude::*;
 
 /// The format of the report on standard output.
 #[derive(Clone, Copy, PartialEq, Eq)]

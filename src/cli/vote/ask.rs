@@ -3,12 +3,10 @@
 use std::io::{self, BufRead as _};
 
 use yepiao_election::ballot::make::Selection;
-use yepiao_election::language::Language;
 use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
-use crate::cli::CommandError;
-use crate::cli::terminal::{print_error, printable};
+use crate::cli::prelude::*;
 
 /// The next line of standard input.
 pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, CommandError> {

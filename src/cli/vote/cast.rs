@@ -5,18 +5,16 @@ use std::path::Path;
 use std::time::Duration;
 
 use serde_json::Value;
-use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
 
 use super::Poll;
 use super::report::VoteError;
-use crate::cli::CommandError;
 use crate::cli::client::{Client, RequestError};
 use crate::cli::files::NewFile;
+use crate::cli::prelude::*;
 use crate::cli::receipt::proof;
-use crate::cli::terminal::print_error;
 
 /// The delays between attempts, in seconds.
 const RETRY_DELAYS: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];

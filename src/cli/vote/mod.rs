@@ -14,7 +14,7 @@ pub(super) mod session;
 use std::path::{Path, PathBuf};
 
 use chacha20::ChaCha20Rng;
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use link::Link;
 use report::{Outcome, Status, VoteError};
 use serde_json::{Value, json};
@@ -27,7 +27,6 @@ use yepiao_election::ballot::make::{Sealer, Selection};
 use yepiao_election::ballot::tracker;
 use yepiao_election::credential::CredentialList;
 use yepiao_election::json::to_canonical;
-use yepiao_election::language::Language;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::parameters::Election;
 use zeroize::Zeroizing;
@@ -35,10 +34,10 @@ use zeroize::Zeroizing;
 use super::ballot::{CHOICES_FORMAT, read_choices};
 use super::client::Client;
 use super::files::{self, NewFile};
-use super::terminal::{print, print_error, printable};
 use super::text::Chinese as _;
-use super::{CommandError, Exit, random, vault};
+use super::{random, vault};
 use crate::cli::files::optional_path;
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     let file = |name: &'static str, zh, en| {

@@ -4,10 +4,9 @@ use serde::Serialize;
 use serde_json::json;
 use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::language::Language;
 
-use crate::cli::CommandError;
 use crate::cli::client::RequestError;
+use crate::cli::prelude::*;
 use crate::cli::terminal::json_line;
 
 const FORMAT: &str = "yepiao/vote/v1";

@@ -5,16 +5,14 @@ use std::time::Duration;
 use chacha20::ChaCha20Rng;
 use serde_json::{Value, json};
 use yepiao_crypto::group::{Encoding, Scalar};
-use yepiao_election::language::Language;
 use yepiao_election::parameters::Election;
 use yepiao_election::possession::Possession;
 use zeroize::Zeroizing;
 
 use super::ask;
 use super::report::VoteError;
-use crate::cli::CommandError;
 use crate::cli::client::{Client, RequestError};
-use crate::cli::terminal::print_error;
+use crate::cli::prelude::*;
 
 /// How long to wait before checking again whether the voter's identity has been confirmed.
 const CHECK_INTERVAL: Duration = Duration::from_secs(3);

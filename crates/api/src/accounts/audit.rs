@@ -1,20 +1,16 @@
 //! The audit log of a community.
 
-use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::upkeep::audit_list::{self, AuditRecord};
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::audit_labels;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key,
-    to_rfc3339,
-};
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
 

@@ -1,15 +1,11 @@
 //! Adding and removing the caller's authenticator app.
 
 use actix_web::web::Bytes;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::authenticator;
 use yepiao_flows::accounts::second_factor::Credentials;
 use yepiao_server::http::password_attempts::{begin_reauthentication, try_password};
-use yepiao_server::http::reply;
-use yepiao_server::{Access, Answer, Body, Router, StaffCall, add_routes};
-use zeroize::Zeroizing;
+use yepiao_server::prelude::*;
 
 /// A new authenticator app, with the account holder's credentials.
 #[derive(Deserialize, ToSchema)]

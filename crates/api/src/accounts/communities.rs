@@ -1,22 +1,14 @@
 //! Communities (小区).
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::access::{Caller, OfficeAccess};
 use yepiao_flows::accounts::communities;
 use yepiao_flows::accounts::communities::CommunitySearch;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::upkeep::rehearsals;
 use yepiao_server::http::body::deserialize_nullable;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Body, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
-};
+use yepiao_server::prelude::*;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::OfficeId;
 
 /// Query parameters for listing communities.
 #[derive(Deserialize, utoipa::IntoParams)]

@@ -1,17 +1,10 @@
 //! The event feed of a community.
 
-use serde::Serialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::events;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_server::http::page::encode_cursor;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::events::FeedEvent;
-use yepiao_server::{
-    Access, Page, PageQuery, PendingAnswer, QueryParams, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::EventId;
 
 /// A page of the event feed.
 #[derive(Serialize, ToSchema)]

@@ -1,11 +1,8 @@
 //! Public holidays that were announced after this version was released.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::community_rules::holidays::{self, DaysOff, KnownYears, YearDays};
-use yepiao_server::http::reply;
-use yepiao_server::{Access, Body, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "system", {

@@ -1,17 +1,11 @@
 //! Redeeming one-time links. The secret is the part of the link after `#`; it is sent in the body,
 //! never in a path.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::join::{self, LinkState, NewUser};
 use yepiao_flows::accounts::password::Password;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Answer, Body, Call, Public, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::prelude::*;
 use yepiao_store::accounts::invitation::Grant;
-use zeroize::Zeroizing;
 
 /// The data for creating an account from an invitation link.
 #[derive(Deserialize, ToSchema)]

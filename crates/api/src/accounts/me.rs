@@ -1,18 +1,14 @@
 //! The caller's own account.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::password::Password;
 use yepiao_flows::accounts::{access, me, offices, session, sign_in};
 use yepiao_flows::governance::issues::company;
-use yepiao_server::http::reply;
 use yepiao_server::http::session::read_origin;
+use yepiao_server::prelude::*;
 use yepiao_server::views::offices::OfficeView;
-use yepiao_server::{Access, Answer, Body, PendingAnswer, Result, Router, StaffCall, add_routes};
 use yepiao_store::accounts::membership::Role;
-use zeroize::Zeroizing;
 
 /// The caller's account and roles.
 #[derive(Serialize, ToSchema)]

@@ -1,22 +1,15 @@
 //! Subdistrict offices (街道) and districts (区), their staff, and which communities belong to them.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::access::{Caller, OfficeAccess};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::offices::{self, OfficeInput};
 use yepiao_flows::base::fields;
-use yepiao_server::http::{reply, staff_sms};
+use yepiao_server::http::staff_sms;
+use yepiao_server::prelude::*;
 use yepiao_server::views::invitations::{Invitation, Link};
 use yepiao_server::views::offices::OfficeView;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
-    Router, StaffCall, add_routes,
-};
 use yepiao_store::accounts::office::{Office, OfficeAccount};
-use yepiao_store::ids::{AccountId, InvitationId, OfficeId};
 
 /// Path parameters of an office staff account.
 #[derive(Deserialize, utoipa::IntoParams)]

@@ -1,12 +1,9 @@
 //! The provinces and cities that a community can be in.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::place::{self, BallotLaw, PhoneLaw};
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
-use yepiao_server::{Call, PendingAnswer, Public, Router, add_routes};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "public", {

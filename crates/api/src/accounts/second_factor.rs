@@ -1,21 +1,17 @@
 //! Two-factor authentication for staff: verification codes for signed-in users, and the operator's
 //! setting that enables it.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::StaffText;
+use yepiao_flows::FieldError;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::{authenticator, second_factor, session};
-use yepiao_flows::{Context, FieldError, Refusal};
-use yepiao_server::http::{reply, staff_sms};
+use yepiao_server::SmsError;
+use yepiao_server::http::staff_sms;
+use yepiao_server::prelude::*;
 use yepiao_server::state::service::Service;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::staff_codes::StaffCodeSent;
-use yepiao_server::{
-    Access, Answer, Body, PendingAnswer, Result, Router, SmsError, StaffCall, add_routes,
-};
-use zeroize::Zeroizing;
 
 /// The maximum length of `code`. It must match the OpenAPI document.
 const MAX_CODE_LEN: usize = 40;

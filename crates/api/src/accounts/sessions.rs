@@ -6,9 +6,6 @@
 //! addition, `SameSite=Strict` stops browsers from sending the cookie with cross-site requests.
 
 use actix_web::HttpResponse;
-use serde::Deserialize;
-use utoipa::ToSchema;
-use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::sign_in::{self, SecondProof};
 use yepiao_flows::accounts::{program_tokens, second_factor, session};
@@ -17,11 +14,10 @@ use yepiao_server::http::session::{
     COOKIE_NAME, Session, browser_cookie, browser_cookie_name, read_origin, refresh_cookie,
     session_response,
 };
-use yepiao_server::http::{reply, staff_sms};
+use yepiao_server::http::staff_sms;
+use yepiao_server::prelude::*;
 use yepiao_server::views::staff_codes::StaffCodeSent;
-use yepiao_server::{Access, Answer, Body, Call, Code, Public, Router, StaffCall, add_routes};
 use yepiao_store::Timestamp;
-use zeroize::Zeroizing;
 
 /// A login name and a password.
 #[derive(Deserialize, ToSchema)]

@@ -1,17 +1,12 @@
 //! Routes for reading the sign-in log and ending the caller's other sessions.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::session;
 use yepiao_flows::accounts::sign_in_log::{self, LoggedSignIn, Origin, SignInEvent};
 use yepiao_flows::base::fields;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Result, Rfc3339, Router,
-    SearchQuery, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::SearchQuery;
+use yepiao_server::prelude::*;
 
 /// An entry in the sign-in log.
 #[derive(Serialize, ToSchema)]

@@ -1,22 +1,15 @@
 //! The staff of a community: inviting them, assigning buildings, removing roles, and contact data.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Error;
 use yepiao_flows::accounts::roles::{Permission, Role};
 use yepiao_flows::accounts::{invite, staff};
 use yepiao_flows::base::fields;
 use yepiao_flows::voting::balloting::team;
-use yepiao_server::http::{reply, staff_sms};
+use yepiao_server::http::staff_sms;
+use yepiao_server::prelude::*;
 use yepiao_server::views::invitations::{Invitation, Link};
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
-    StaffCall, add_routes,
-};
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::invitation::Grant;
 use yepiao_store::accounts::membership::{Membership, StaffRow};
-use yepiao_store::ids::{AccountId, InvitationId, PollId};
 
 /// Path parameters of a staff member's role.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

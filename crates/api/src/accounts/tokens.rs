@@ -3,23 +3,15 @@
 use std::sync::Arc;
 
 use actix_web::web::Bytes;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::{self, ListedToken, NewToken, Scope, TokenScope};
 use yepiao_flows::accounts::second_factor::Credentials;
 use yepiao_flows::accounts::sign_in;
 use yepiao_server::http::password_attempts::{begin_reauthentication, try_password};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
-use yepiao_store::ids::ProgramTokenId;
-use zeroize::Zeroizing;
 
 /// Path parameters of a token.
 #[derive(Deserialize, utoipa::IntoParams)]

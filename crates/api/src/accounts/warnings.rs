@@ -1,13 +1,8 @@
 //! Warnings about staff accounts that a community's supervisors should review.
 
-use serde::Serialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::warnings;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Callers, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::Callers;
+use yepiao_server::prelude::*;
 
 /// The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
 #[derive(Serialize, ToSchema)]

@@ -1,11 +1,8 @@
 //! Routes that mark a legal duty as done (a tick) or remove the mark. `/api/v1/work` lists the
 //! duties.
 
-use serde::Deserialize;
-use yepiao_flows::Permission;
 use yepiao_flows::governance::duties;
-use yepiao_server::http::reply;
-use yepiao_server::{Access, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "meetings", {

@@ -1,21 +1,13 @@
 //! Routes for taking down (撤下) public content, and for supervisors to read the retained copies.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::board::EntryKind;
-use yepiao_flows::Permission;
 use yepiao_flows::governance::take_downs::copies::{self, Original, RetainedCopy};
 use yepiao_flows::governance::take_downs::listing::{self, SubjectName};
 use yepiao_flows::governance::take_downs::{self, Mark, Request, files, undo};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::{Annex, convert_all};
 use yepiao_server::views::take_downs::TakeDownMark;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
 use yepiao_store::governance::take_down::{Ground, Scope, Subject};
-use yepiao_store::ids::TakeDownId;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "notices", {

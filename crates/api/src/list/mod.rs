@@ -11,20 +11,15 @@ mod read;
 use actix_web::HttpResponse;
 pub(crate) use query::ListQuery;
 pub(crate) use read::{ListReader, ListResult, ListRows};
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::audit::{self, Action};
-use yepiao_flows::{CommunityAccess, Context, Error, ResultExt as _};
-use yepiao_server::Result;
-use yepiao_server::StaffCall;
+use yepiao_flows::{CommunityAccess, ResultExt as _};
 use yepiao_server::http::call::{Answer, Call, PendingAnswer};
 use yepiao_server::http::page::encode_cursor;
 use yepiao_server::http::problem::requested_language;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::{Cell, XLSX_MEDIA_TYPE, build_table_xlsx};
-use zeroize::Zeroizing;
 
 /// A row of a list. Also describes how the list can be searched, sorted and exported.
 pub(crate) trait ListRow: Send + Sized + 'static {

@@ -10,11 +10,10 @@ use utoipa::openapi::{KnownFormat, Required, SchemaFormat};
 use yepiao_assembly::search::Search;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Text;
-use yepiao_flows::Error;
-use yepiao_server::Result;
 use yepiao_server::http::handler_error::HandlerError;
 use yepiao_server::http::page::PageQuery;
 use yepiao_server::http::problem::Code;
+use yepiao_server::prelude::*;
 
 use crate::list::{ListRow, Order};
 

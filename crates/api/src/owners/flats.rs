@@ -1,14 +1,9 @@
 //! The addresses on a community's roll, for the field in which an owner picks their flat.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::owners::rolls::flats;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Call, CommunityPath, PathParams, PendingAnswer, Public, QueryParams, Router, add_routes,
-};
 
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]

@@ -1,21 +1,14 @@
 //! SMS messages and their delivery. Phone numbers and texts are never shown.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
-use yepiao_flows::Permission;
 use yepiao_flows::owners::{messages, sending};
-use yepiao_server::http::reply;
+use yepiao_server::HandlerError;
 use yepiao_server::outside::signature::SignedRequest;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::Message;
-use yepiao_server::{
-    Access, Answer, Body, Call, Code, HandlerError, NO_BODY, PendingAnswer, Public, QueryParams,
-    Router, StaffCall, add_routes,
-};
 use yepiao_store::TextEnum;
-use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};

@@ -1,26 +1,17 @@
 //! Owner sign-in for the community page, which issues a short-lived token called a pass. Until the
 //! SMS code is entered, no reply reveals whether somebody is on the roll.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
-use yepiao_flows::Context;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks;
 use yepiao_flows::owners::pass::{self, IssuedPass, Owner, RequestedCode};
 use yepiao_flows::owners::remembered::{self, End};
 use yepiao_flows::voting::balloting::casting::ballot_access;
-use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
+use yepiao_server::prelude::*;
 use yepiao_server::views::identity_checks::AdvanceCheck;
 use yepiao_server::views::rolls::{Address, Unit};
 use yepiao_server::views::sms::SmsUnavailable;
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Result, Rfc3339, Router,
-    add_routes, to_rfc3339,
-};
-use yepiao_store::ids::CommunityId;
-use zeroize::Zeroizing;
 
 /// Flat and name of an owner who requests a code.
 #[derive(Deserialize, ToSchema)]

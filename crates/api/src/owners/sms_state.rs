@@ -1,11 +1,8 @@
 //! The SMS delivery status. It applies to the whole service, so it is the same for every visitor.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::owners::sms_health;
-use yepiao_server::http::reply;
-use yepiao_server::{Call, PendingAnswer, Public, Router, add_routes};
+use yepiao_server::prelude::*;
 
 /// The kinds of one-time codes that are affected by an outage. Codes can still be requested, and
 /// are sent if the outage ends within ten minutes.

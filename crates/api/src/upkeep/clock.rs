@@ -1,16 +1,11 @@
 //! Confirming the time after the machine has slept or been switched off.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Refusal;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::base::clock;
 use yepiao_flows::upkeep::clock_check;
-use yepiao_server::http::reply;
+use yepiao_server::Callers;
+use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
-use yepiao_server::{
-    Access, Body, Callers, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
 
 /// The service's clock.
 #[derive(Serialize, ToSchema)]

@@ -1,14 +1,11 @@
 //! Health checks and metrics.
 
 use actix_web::HttpResponse;
-use serde::Serialize;
-use utoipa::ToSchema;
+use yepiao_flows::InternalError;
 use yepiao_flows::base::clock;
-use yepiao_flows::{Error, InternalError, Refusal};
 use yepiao_server::background::disk::{DiskSpace, FreeSpace};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::state::service::Service;
-use yepiao_server::{Answer, Call, Code, Public, Router, add_routes};
 use yepiao_store as store;
 use yepiao_store::Timestamp;
 

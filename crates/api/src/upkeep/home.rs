@@ -1,7 +1,5 @@
 //! An owner's personal page, My Home (我家).
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::list::Purpose;
 use yepiao_election::roll::UnitUse;
 use yepiao_flows::accounts::communities;
@@ -9,7 +7,7 @@ use yepiao_flows::owners::phone_changes::removal;
 use yepiao_flows::owners::{pass, rolls};
 use yepiao_flows::upkeep::home::{self, Home};
 use yepiao_flows::voting::balloting::casting::own_ballots::BallotNote;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::claims::OwnClaim;
 use yepiao_server::views::identity_checks::AdvanceCheck;
@@ -17,10 +15,6 @@ use yepiao_server::views::nominations::OwnNominationRow;
 use yepiao_server::views::own_statements::{OwnIssueView, OwnObjectionView};
 use yepiao_server::views::requests::OwnRequest;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Answer, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router, add_routes,
-    to_rfc3339,
-};
 
 /// An owner's personal overview. It does not reveal whether they have a secret ballot that counts,
 /// or have signed or opened a petition.

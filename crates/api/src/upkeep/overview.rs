@@ -1,7 +1,5 @@
 //! The overview of an office's communities.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
@@ -12,12 +10,11 @@ use yepiao_flows::upkeep::overview::{
 };
 use yepiao_flows::upkeep::tasks::label_duty;
 use yepiao_flows::voting::balloting::casting::turnout::Turnout;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::tasks::CommunityTask;
-use yepiao_server::{Access, PendingAnswer, QueryParams, Router, StaffCall, add_routes};
 use yepiao_store::TextEnum as _;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_list};

@@ -1,18 +1,12 @@
 //! Retention of personal data: how long it is kept, upcoming erasures, and holds during a dispute.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::upkeep::retention::erasure::{self, ScheduledErasure};
 use yepiao_flows::upkeep::retention::hold::{self, Hold};
 use yepiao_flows::upkeep::retention::table::{DATA_KINDS, DataKind};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
-use yepiao_server::{
-    Access, Body, NO_BODY, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
 use yepiao_store::upkeep::erasure::Kind as ErasureKind;
-use zeroize::Zeroizing;
 
 /// How long a community's personal data is kept, and what will be erased next.
 #[derive(Serialize, ToSchema)]

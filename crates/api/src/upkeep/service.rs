@@ -2,12 +2,10 @@
 //! real vote.
 
 use actix_web::HttpResponse;
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::owners::messages::Coverage;
 use yepiao_flows::owners::phone_changes::notices;
-use yepiao_server::{Answer, Call, Public, Rfc3339, Router, add_routes, to_rfc3339};
+use yepiao_server::prelude::*;
 
 /// Information about the service.
 #[derive(Serialize, ToSchema)]

@@ -1,18 +1,12 @@
 //! The state of the service as a whole, for operators.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access::Caller;
 use yepiao_flows::base::fields;
 use yepiao_flows::upkeep::system;
+use yepiao_server::SmsError;
 use yepiao_server::background::checks::{self, Finding, Level, Report, Topic};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
-use yepiao_server::{
-    Access, Answer, Body, Code, QueryParams, Rfc3339, Router, SmsError, StaffCall, add_routes,
-    to_rfc3339,
-};
-use zeroize::Zeroizing;
 
 /// The result of the checks that `yepiao doctor --online` makes.
 #[derive(Serialize, ToSchema)]

@@ -2,9 +2,7 @@
 //! the OpenAPI document.
 
 use actix_web::http::Method;
-use serde::Deserialize;
-use yepiao_server::http::reply;
-use yepiao_server::{Answer, Body, Call, Code, Router};
+use yepiao_server::prelude::*;
 
 pub(crate) fn routes(router: &mut Router) {
     router.add_undocumented(Method::POST, "/api/test-clock", advance);

@@ -3,9 +3,8 @@
 
 use actix_web::http::Method;
 use actix_web::{HttpResponse, web};
-use serde::Deserialize;
 use yepiao_server::outside::gateway::{Outbox, TestMessage};
-use yepiao_server::{Answer, Call, Router};
+use yepiao_server::prelude::*;
 
 pub(crate) fn routes(router: &mut Router) {
     router.add_undocumented(Method::GET, "/api/test-outbox", list);

@@ -3,12 +3,11 @@
 
 use actix_web::http::Method;
 use actix_web::{HttpResponse, web};
-use serde::Deserialize;
 use serde_json::json;
-use yepiao_flows::Error;
+use yepiao_server::Service;
 use yepiao_server::background::on_demand;
+use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
-use yepiao_server::{Answer, Body, Call, Router, Service};
 
 pub(crate) fn routes(router: &mut Router) {
     router.add_undocumented(Method::POST, "/api/test-simulation", step);

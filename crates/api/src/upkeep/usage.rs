@@ -1,7 +1,5 @@
 //! SMS and disk usage, and the limits on both.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::access::Caller;
@@ -9,10 +7,8 @@ use yepiao_flows::base::budgets::LimitName;
 use yepiao_flows::base::fields;
 use yepiao_flows::owners::sms_budget::Share;
 use yepiao_flows::upkeep::usage::{self, CommunityUsage, Month, ServiceUse, ShareUse};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
-use yepiao_server::{Access, Body, PendingAnswer, QueryParams, Router, StaffCall, add_routes};
-use yepiao_store::ids::CommunityId;
 
 use crate::list::{
     Column, ListPage, ListQuery, ListRow, Order, accepts_workbook, pad_for_sorting,

@@ -1,7 +1,5 @@
 //! Counts of the caller's pending tasks across all communities and polls.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
@@ -13,15 +11,10 @@ use yepiao_flows::governance::duties;
 use yepiao_flows::upkeep::tasks::backlogs::{
     self, Backlog, BacklogKind, CommunityBacklogs, PollBacklogs,
 };
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::law::Citation;
 use yepiao_server::views::plan::{PlanStage, describe_blocker};
 use yepiao_server::views::polls::BilingualText;
-use yepiao_server::{
-    Access, Page, PageQuery, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes,
-    to_rfc3339,
-};
-use yepiao_store::ids::CommunityId;
 
 /// Query parameters that select the communities to list.
 #[derive(Deserialize, utoipa::IntoParams)]

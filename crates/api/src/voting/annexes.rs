@@ -1,17 +1,12 @@
 //! Uploading and downloading attachments (附件).
 
 use actix_web::web::{Bytes, Payload};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::base::files;
 use yepiao_flows::governance::take_downs;
 use yepiao_flows::voting::convening::annexes;
 use yepiao_server::http::download::send_annex;
-use yepiao_server::http::reply;
-use yepiao_server::{Access, Answer, Call, PathParams, Public, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 use yepiao_store::base::file::StoredMediaType;
-use yepiao_store::ids::PollId;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {

@@ -1,16 +1,9 @@
 //! A poll's routes for registered owners.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Context;
 use yepiao_flows::voting::balloting::enrolments::{link, queue};
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Answer, Body, Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes,
-};
-use zeroize::Zeroizing;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

@@ -1,25 +1,16 @@
 //! Authorisations for proxies (委托), guardians (监护) and assisted voting at home (帮扶).
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::masked_name;
 use yepiao_flows::voting::balloting::mandates::{self, Mandate, MandateState, Terms};
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{Context, Error, Permission, Refusal};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
-use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::MANDATE_KIND_LABELS;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router,
-    StaffCall, add_routes,
-};
-use yepiao_store::ids::{MandateId, PollId};
 use yepiao_store::voting::mandate::MandateKind;
-use zeroize::Zeroizing;
 
 use crate::list::{
     Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list,

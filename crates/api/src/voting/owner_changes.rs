@@ -1,17 +1,10 @@
 //! The second review of changes of owners that were made after a poll's roll was frozen.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::late_owners::{self, WaitingChange};
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::claims::{SecondReview, SecondVerdict};
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::LateOwnerId;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "claims", {

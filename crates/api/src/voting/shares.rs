@@ -2,22 +2,18 @@
 
 use std::sync::Arc;
 
-use serde::Deserialize;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::convening::shares::{self, ShareTable};
 use yepiao_flows::voting::results::approved_costs;
-use yepiao_flows::{Context, Error, Permission, Refusal, write_error};
-use yepiao_server::http::reply;
+use yepiao_flows::write_error;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::notice_data::render_share_sheet;
 use yepiao_server::render::print::shares::build_workbook;
 use yepiao_server::render::workbook::XLSX_MEDIA_TYPE;
 use yepiao_server::views::rolls::{VotersFilter, VotersQuery};
 use yepiao_server::views::shares::Shares;
-use yepiao_server::{
-    Access, Answer, Call, PageQuery, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
-    QueryParams, Router, StaffCall, add_routes, parse_cursor_key,
-};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {

@@ -1,20 +1,17 @@
 //! Access control: who the caller is and what they may do. No other file decides this.
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Actor;
 use yepiao_assembly::role::Role as Office;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::office::{self, Office as OfficeRow};
 use yepiao_store::accounts::{community, company_staff, membership, program_token, session};
-use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId, ProgramTokenId, SessionId};
 use yepiao_store::voting::poll_staff;
 
 use crate::accounts::buildings::normalize_buildings;
 use crate::accounts::committee::guards;
 use crate::accounts::roles::{Permission, Role, handles_votes, operator_has_permission};
 use crate::accounts::{program_tokens, roles};
-use crate::{Context, Error, Refusal, Result};
+use crate::base::prelude::*;
 
 /// The id of the session or API token that a request's bearer token stands for.
 pub enum Credential {

@@ -2,10 +2,9 @@
 //! units.
 
 use yepiao_assembly::spelling::address;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit;
 
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 pub(crate) fn list_building_names(
     ctx: &mut Context<'_>,

@@ -5,10 +5,8 @@ use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::fold::{fold, fold_for_search};
 use yepiao_store::accounts::community::{self, Filter};
 use yepiao_store::base::search::Pattern;
-use yepiao_store::ids::CommunityId;
 
-use crate::base::fields;
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 /// Characters that are treated as word separators.
 const PUNCTUATION: [char; 9] = ['(', ')', '·', '•', '.', ',', '、', '-', '/'];

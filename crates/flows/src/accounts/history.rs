@@ -4,15 +4,13 @@
 use std::collections::hash_map::{Entry, HashMap};
 
 use yepiao_assembly::spelling::name;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::accounts::{audit, membership};
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 
 use crate::accounts::roles::Role;
-use crate::{Context, OptionExt, Result};
+use crate::base::prelude::*;
 
 /// Marks somebody who joins after the meeting notice with the name of an earlier staff member.
 const NEWCOMER_SUFFIX: &str = "（增补）";

@@ -5,15 +5,12 @@
 //! or neither is. If two requests with the same key run at once, the second waits or fails on the
 //! unique key. It is then retried and finds the stored reply.
 
-use serde::{Deserialize, Serialize};
-use yepiao_store::TimeDelta;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::stored_reply::{self, ReplyRow};
-use yepiao_store::ids::AccountId;
 
 use crate::accounts::access::{Caller, CheckedPermission};
+use crate::base::prelude::*;
 use crate::base::token;
-use crate::{Context, Refusal, Result, StorageLocation};
 
 /// How long a reply is kept.
 const REPLY_TTL: TimeDelta = TimeDelta::days(1);

@@ -2,9 +2,7 @@
 
 use yepiao_store::accounts::invitation::{self, Grant, Invitation, InvitationEndReason};
 use yepiao_store::accounts::{account, company_staff, membership, office};
-use yepiao_store::ids::{AccountId, CommunityId, InvitationId, OfficeId};
-use yepiao_store::{TextEnum, TimeDelta, Timestamp, text_enum};
-use zeroize::Zeroizing;
+use yepiao_store::{TextEnum, text_enum};
 
 use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::accounts::audit::{self, Action};
@@ -13,8 +11,9 @@ use crate::accounts::roles::{Permission, Role, handles_votes};
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
 use crate::accounts::staff::LockOut;
 use crate::accounts::{committee, roles};
-use crate::base::{column, fields, token};
-use crate::{Context, Error, Refusal, Result, reactions};
+use crate::base::prelude::*;
+use crate::base::token;
+use crate::reactions;
 
 text_enum! {
     /// The state of an invitation, as staff see it.

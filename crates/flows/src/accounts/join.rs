@@ -6,9 +6,7 @@ use yepiao_store::accounts::invitation::{self, Grant, Invitation};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{community, company_staff, office, program_token};
-use yepiao_store::ids::AccountId;
-use yepiao_store::{StoreError, TextEnum, Timestamp, text_enum};
-use zeroize::Zeroizing;
+use yepiao_store::{StoreError, TextEnum, text_enum};
 
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
@@ -17,8 +15,9 @@ use crate::accounts::password::Password;
 use crate::accounts::roles::handles_votes;
 use crate::accounts::staff::LockOut;
 use crate::accounts::{committee, history, invite, second_factor, session};
-use crate::base::{fields, token};
-use crate::{Context, Error, Refusal, Result, StorageLocation, reactions};
+use crate::base::prelude::*;
+use crate::base::token;
+use crate::reactions;
 
 text_enum! {
     /// The state of a link, as its holder sees it.

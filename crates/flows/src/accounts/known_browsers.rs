@@ -2,12 +2,9 @@
 //! is needed there.
 
 use yepiao_store::accounts::known_browser::{self, KnownBrowser};
-use yepiao_store::ids::AccountId;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::base::token;
-use crate::{Context, Result};
 
 /// How long a browser is remembered. Signing in does not extend it.
 const TTL: TimeDelta = TimeDelta::days(30);

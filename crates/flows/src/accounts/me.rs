@@ -5,15 +5,13 @@ use std::collections::BTreeSet;
 use yepiao_store as store;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::accounts::{account, company_staff, membership, office};
-use yepiao_store::ids::{AccountId, CommunityId};
-use zeroize::Zeroizing;
 
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::{committee, history, second_factor, staff};
-use crate::base::fields::{self, MAX_NAME_LEN, accept_all};
-use crate::{Context, Refusal, Result, StorageLocation};
+use crate::base::fields::{MAX_NAME_LEN, accept_all};
+use crate::base::prelude::*;
 
 /// The account details that users can edit, apart from the password.
 pub struct Profile {

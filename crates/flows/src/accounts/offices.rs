@@ -6,13 +6,12 @@
 
 use yepiao_store::accounts::community;
 use yepiao_store::accounts::office::{self, Office, OfficeAccount, OfficeKind};
-use yepiao_store::ids::{AccountId, CommunityId, OfficeId};
 
+use crate::CommunityAccess;
 use crate::accounts::access::{self, Caller, OfficeAccess};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
-use crate::base::fields;
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
+use crate::base::prelude::*;
 
 /// Maximum length of an office's name, in characters.
 const MAX_NAME_LEN: usize = 60;

@@ -9,9 +9,8 @@ use argon2::password_hash::{PasswordHasher as _, PasswordVerifier as _};
 use argon2::{Argon2, Params};
 use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
-use zeroize::Zeroizing;
 
-use crate::{FieldError, Refusal, Result, ResultExt as _};
+use crate::base::prelude::*;
 
 /// A plaintext password as the user typed it. It is never printed.
 pub struct Password(Zeroizing<String>);

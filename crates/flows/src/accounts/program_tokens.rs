@@ -7,9 +7,7 @@
 use yepiao_enums::text_enum;
 pub use yepiao_store::accounts::program_token::{ProgramToken, TokenScope};
 use yepiao_store::accounts::{account, program_token};
-use yepiao_store::ids::{AccountId, ProgramTokenId};
-use yepiao_store::{self as store, TimeDelta, Timestamp};
-use zeroize::Zeroizing;
+use yepiao_store::{self as store};
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
@@ -17,10 +15,10 @@ use crate::accounts::second_factor::{self, Credentials};
 use crate::accounts::session::{self, SessionTokens};
 use crate::accounts::sign_in;
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
-use crate::base::fields::{self, MAX_NAME_LEN};
+use crate::base::fields::MAX_NAME_LEN;
 use crate::base::limits::MAX_PROGRAM_TOKENS;
+use crate::base::prelude::*;
 use crate::base::token;
-use crate::{Context, Error, FieldError, Refusal, Result};
 
 /// Distinguishes a token from a password, both for the service and for anyone who finds one in a
 /// file.

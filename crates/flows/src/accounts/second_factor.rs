@@ -10,18 +10,15 @@
 //! the server.
 
 use yepiao_assembly::message::phone::takes_sms;
-use yepiao_store::TimeDelta;
 use yepiao_store::accounts::{self, account, program_token};
-use yepiao_store::ids::AccountId;
-use zeroize::Zeroizing;
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::sign_in::{self, SignInAttempt};
 use crate::accounts::{authenticator, me, session};
-use crate::base::fields;
 use crate::base::limits::MAX_PROGRAM_TOKENS;
-use crate::{Context, Error, InternalError, Refusal, Result, reactions};
+use crate::base::prelude::*;
+use crate::reactions;
 
 /// How far back to look for API clients that signed in with a password.
 const PROGRAM_LOOKBACK: TimeDelta = TimeDelta::days(30);

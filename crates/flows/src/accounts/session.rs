@@ -10,15 +10,12 @@
 
 use yepiao_store::accounts::session::{self, RefreshToken, Session, SessionEndReason};
 use yepiao_store::accounts::{account, known_browser};
-use yepiao_store::ids::{AccountId, SessionId};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::accounts::access::{Caller, is_valid};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::sign_in::{self, SignInAttempt};
+use crate::base::prelude::*;
 use crate::base::token;
-use crate::{Context, Error, Refusal, Result};
 
 /// A session ends after this time without a refresh.
 const IDLE_TIMEOUT: TimeDelta = TimeDelta::hours(12);

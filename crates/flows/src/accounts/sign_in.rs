@@ -9,18 +9,16 @@
 //!
 //! The password may be changed during the hashing, so [`conclude`] checks it again.
 
+use yepiao_store::StoreError;
 use yepiao_store::accounts::{account, attempt};
-use yepiao_store::ids::AccountId;
-use yepiao_store::{StoreError, TimeDelta};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::known_browsers::{self, BrowserSecret};
 use crate::accounts::second_factor;
 use crate::accounts::session::{self, SessionTokens};
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
+use crate::base::prelude::*;
 use crate::base::token;
-use crate::{Context, Error, Refusal, Result};
 
 /// Number of failed attempts allowed before the login is locked.
 pub(super) const ALLOWED_FAILURES: i64 = 4;

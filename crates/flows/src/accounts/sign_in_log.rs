@@ -1,16 +1,13 @@
 //! The log of sign-ins, failures and lockouts. It is separate from the [`audit`](super::audit) log,
 //! because it contains network addresses that must eventually be erased.
 
-use serde::{Deserialize, Serialize};
 use yepiao_store::accounts::account;
 pub use yepiao_store::accounts::sign_in::SignInEvent;
 use yepiao_store::accounts::sign_in::{self, SignIn};
-use yepiao_store::ids::{AccountId, SessionId};
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::access::{self, Caller};
 use crate::base::expiry::SIGN_IN_RETENTION_DAYS;
-use crate::{Context, Result, StorageLocation};
+use crate::base::prelude::*;
 
 const ORIGIN_COLUMN: &str = "sign_ins.origin";
 /// Sorts after every UUID, in every collation.

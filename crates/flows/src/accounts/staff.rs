@@ -7,18 +7,14 @@ use yepiao_store::accounts::account;
 use yepiao_store::accounts::invitation::Grant;
 use yepiao_store::accounts::membership::{self, Membership, StaffRow};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::AccountId;
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action, LookupPurpose};
 use crate::accounts::buildings::normalize_buildings;
 use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::roles::Role;
 use crate::accounts::{committee, rehearsal};
-use crate::base::{column, fields};
-use crate::{
-    CommunityAccess, Context, Error, FieldError, Refusal, Result, StorageLocation, reactions,
-};
+use crate::base::prelude::*;
+use crate::{CommunityAccess, reactions};
 
 /// A way of taking an account's powers away from its holder.
 #[derive(Clone, Copy)]

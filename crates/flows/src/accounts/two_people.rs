@@ -14,13 +14,10 @@
 
 use std::collections::BTreeSet;
 
-use serde::{Deserialize, Serialize};
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::event::{Event, EventKind};
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 
 use crate::accounts::history::History;
-use crate::{Context, Refusal, Result};
+use crate::base::prelude::*;
 
 /// Somebody who could be using an account.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

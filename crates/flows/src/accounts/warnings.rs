@@ -6,13 +6,12 @@ use std::collections::BTreeSet;
 
 use yepiao_store::accounts::{account, community, look, membership};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, CommunityId};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::accounts::roles::Role;
 use crate::accounts::{committee, communities};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
+use crate::base::prelude::*;
 
 /// The number of logged accesses within 24 hours that triggers a warning.
 const ACCESS_WARNING_THRESHOLD: usize = 30;

@@ -1,11 +1,10 @@
 //! Reads and writes JSON columns. The `column` argument identifies the column (`table.column`) for
 //! error messages. For sealed columns, see [`Vault`](super::vault::Vault).
 
-use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yepiao_election::jcs;
 
-use crate::{InternalError, ResultExt as _};
+use crate::base::prelude::*;
 
 pub(crate) fn from_json<T: DeserializeOwned>(
     column: &'static str,

@@ -4,12 +4,11 @@
 use std::collections::HashSet;
 
 use yepiao_assembly::pasted::{clean_line, clean_text};
-use yepiao_election::language::Text;
 use yepiao_election::text::{TextFault, check_text, is_hidden};
-use yepiao_store::{TextEnum, Timestamp};
-use zeroize::Zeroizing;
+use yepiao_store::TextEnum;
 
-use crate::{Error, FieldError, InvalidField, Refusal, Result};
+use crate::InvalidField;
+use crate::base::prelude::*;
 
 /// Maximum length of a person's name, in characters.
 pub(crate) const MAX_NAME_LEN: usize = 40;

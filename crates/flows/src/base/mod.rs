@@ -10,6 +10,7 @@ pub mod files;
 pub(super) mod internal_error;
 pub mod law;
 pub mod limits;
+pub(crate) mod prelude;
 pub(super) mod refusal;
 pub mod secrets;
 pub mod statement;

@@ -25,8 +25,8 @@ use base64::engine::general_purpose::STANDARD;
 use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
 use ring::digest::{SHA256, digest};
-use serde::Deserialize;
-use zeroize::Zeroizing;
+
+use crate::base::prelude::*;
 
 const RING_NAMES: [&str; 5] = ["vault", "lookup", "tokens", "gateway", "identity"];
 

@@ -5,14 +5,11 @@
 //! people who are missing from it must be able to object too. Senders often mention neighbours and
 //! phone numbers, so both parts are encrypted and only a summary is published.
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::spelling::mention::{Detail, Person};
-use yepiao_election::roll::{UnitAddress, masked_name};
-use yepiao_store::ids::{IdentityCheckId, OwnerId};
-use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
+use yepiao_election::roll::masked_name;
+use zeroize::{Zeroize, ZeroizeOnDrop};
 
-use crate::base::fields;
-use crate::{Context, Refusal, Result, StorageLocation};
+use crate::base::prelude::*;
 
 /// Maximum number of unanswered statements of one kind.
 pub(crate) const MAX_UNANSWERED: i64 = 1000;

@@ -15,13 +15,10 @@ use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::{digest, hmac};
-use serde::Serialize;
 use serde::de::DeserializeOwned;
-use yepiao_store::ids::{CommunityId, OwnerId};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::base::secrets::Secrets;
-use crate::{InternalError, ResultExt as _};
 
 /// Where a value is stored: `table.column`, then the row's id.
 #[derive(Debug, Clone, Copy)]

@@ -2,9 +2,8 @@
 //! they reveal nothing about petitions.
 
 use yepiao_store::voting::restoration;
-use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 /// How long the community's page mentions a restore.
 const RECENT: TimeDelta = TimeDelta::days(30);

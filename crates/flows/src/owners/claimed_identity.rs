@@ -3,18 +3,13 @@
 
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::{flat, name};
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::TimeDelta;
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::code::{self, RateLimit};
-use zeroize::Zeroizing;
 
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::codes::{self, CodeScope, Purpose};
 use crate::owners::pass::Owner;
 use crate::owners::rolls::{Unit, version};
 use crate::owners::{claims, rolls};
-use crate::{Context, Refusal, Result};
 
 /// Limits the codes for one owner of one flat across all spellings, to the same number as for a
 /// single spelling. The interval is negative to tolerate clock skew between instances.

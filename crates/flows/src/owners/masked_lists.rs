@@ -8,14 +8,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use yepiao_assembly::spelling::address;
-use yepiao_crypto::hash::Digest;
-use yepiao_election::roll::{
-    Change, MaskedRoll, MaskedUnit, MaskedVoter, Totals, UnitAddress, UnitUse,
-};
+use yepiao_election::roll::{Change, MaskedRoll, MaskedUnit, MaskedVoter, Totals, UnitUse};
 use yepiao_election::weight::Weight;
 
 use crate::base::cache::{Cache, Cached, LoadSlots};
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 /// Only one roll is loaded at a time, because a roll needs far more memory than its masked list.
 pub(crate) static ROLL_LOADS: LoadSlots = LoadSlots::new(1);

@@ -8,16 +8,14 @@
 //! The slot is reserved just before sending, not when the message is queued. Otherwise messages
 //! held overnight or during an outage would all be released at once.
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::message::kind::Kind;
+use yepiao_store::TextEnum;
 use yepiao_store::owners::code;
-use yepiao_store::{TextEnum, Timestamp};
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::owners::messages::Topic;
 use crate::owners::send_times::next_turn;
 use crate::owners::sending::OutgoingMessage;
-use crate::{Context, Result};
 
 const TURNS_COLUMN: &str = "code_limits.turns";
 /// Maximum number of identical notices per hour. Older send times are not stored, because the daily

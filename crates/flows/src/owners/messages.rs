@@ -20,25 +20,21 @@ use yepiao_assembly::message::quiet;
 use yepiao_assembly::message::set::{Decision, TemplateSet};
 use yepiao_assembly::message::text::Values;
 use yepiao_assembly::spelling::phone_search::find_mobile;
+use yepiao_store::TextEnum;
 use yepiao_store::accounts::{account, community};
 use yepiao_store::base::stored_bytes;
-use yepiao_store::ids::{CommunityId, MessageId};
 use yepiao_store::owners::code::{self, RateLimit};
 pub use yepiao_store::owners::message::Topic;
 use yepiao_store::owners::message::{self, MessageStatus, State};
 use yepiao_store::owners::sms_count::PETITION_SHARES;
-use yepiao_store::{TextEnum, TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::accounts::join::PHONE_COLUMN as ACCOUNT_PHONE;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::send_times;
 use crate::owners::sms_budget::{self, Share};
-use crate::{
-    CommunityAccess, Context, Error, InternalError, OptionExt, Refusal, Result, StorageLocation,
-};
 
 pub(crate) const PHONE_COLUMN: &str = "messages.phone";
 /// The column that stores a message's encrypted template values.

@@ -11,19 +11,13 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
-use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{CommunityId, IdentityCheckId, OwnerId};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::{identity_checks, phone_changes, remembered, rolls};
-use crate::{Context, Error, Refusal, Result};
 
 /// How long a pass is valid: an hour, enough to read a draft and to comment on it.
 pub(crate) const PASS_TTL: TimeDelta = TimeDelta::hours(1);

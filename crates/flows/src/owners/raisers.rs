@@ -10,16 +10,13 @@ use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::phone_search::find_mobile;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::raiser::{self, StatementKind};
-use zeroize::Zeroizing;
 
 use crate::accounts::communities;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::base::statement::{MAX_TEXT_LEN, Objector, SignIn, Statement};
 use crate::owners::pass::{self, Owner};
 use crate::owners::{messages, rolls};
-use crate::{Context, Error, Refusal, Result};
 
 /// Maximum number of statements listed per digest. Anyone can enter a name and a number, so those
 /// statements are limited separately and cannot crowd out the signed-in ones.

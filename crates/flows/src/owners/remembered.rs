@@ -4,18 +4,15 @@
 
 use std::cmp::Reverse;
 
-use serde::{Deserialize, Serialize};
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_store::owners::roll_contact;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::Purpose;
 use crate::owners::pass::{self, Claims, IssuedPass, Owner};
 use crate::owners::{identity_checks, phone_changes, rolls};
-use crate::{Context, Result, reactions};
+use crate::reactions;
 
 /// How long a browser remembers an owner after the code. Using the cookie does not prolong that.
 const REMEMBERED_FOR: TimeDelta = TimeDelta::days(180);

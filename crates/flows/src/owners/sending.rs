@@ -9,14 +9,13 @@
 use yepiao_assembly::message::delivery::{Delivery, Event};
 use yepiao_assembly::message::text::Values;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message::{self, Message, MessageStatus};
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
 use yepiao_store::voting::restoration;
-use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
-use zeroize::Zeroizing;
+use yepiao_store::{Connection, StoreError};
 
 use crate::accounts::communities;
+use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::messages::{
     PARAMETERS_COLUMN, PHONE_COLUMN, Topic, log_failure, to_stored_state,
@@ -24,7 +23,6 @@ use crate::owners::messages::{
 use crate::owners::send_times;
 use crate::owners::sms_holds::{self, HoldCause};
 use crate::owners::{message_spacing, sms_budget, sms_health, sms_reports};
-use crate::{Context, Error, InternalError, Result, StorageLocation, inconsistent};
 
 /// Maximum duration of a send attempt. It is longer than every gateway's timeout.
 pub(crate) const LEASE: TimeDelta = TimeDelta::minutes(1);

@@ -12,14 +12,12 @@ use yepiao_assembly::message::delivery::{Delivery, Failure};
 use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::base::budget_limit::SERVICE_SCOPE;
-use yepiao_store::ids::{CommunityId, MessageId};
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::owners::message::{Message, MessageStatus};
 pub use yepiao_store::owners::sms_count::Share;
 use yepiao_store::owners::{message_payer, sms_count};
-use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::{Context, Refusal, Result};
+use crate::base::prelude::*;
 
 /// How long a notice waits before its quota is checked again.
 pub(crate) const NOTICE_PAUSE: TimeDelta = TimeDelta::hours(1);

@@ -10,16 +10,14 @@
 use std::collections::BTreeSet;
 
 use yepiao_assembly::message::set::CodeUse;
-use yepiao_election::language::Text;
-use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message_payer;
 use yepiao_store::owners::sms_count::Share;
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
-use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
+use yepiao_store::{Connection, StoreError};
 
+use crate::base::prelude::*;
 use crate::owners::sms_holds::{self, Hold, HoldReason};
 use crate::owners::sms_signature;
-use crate::{Context, Result};
 
 /// Number of recent results to evaluate.
 const WINDOW: i64 = 20;

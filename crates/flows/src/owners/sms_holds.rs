@@ -7,13 +7,12 @@
 //! when the provider accepts a message.
 
 use yepiao_assembly::message::set::template_title;
-use yepiao_election::language::Text;
 use yepiao_store::owners::message::Topic;
 use yepiao_store::owners::sms_hold;
 pub use yepiao_store::owners::sms_hold::{Hold, HoldReason};
-use yepiao_store::{Connection, StoreError, TextEnum, TimeDelta, Timestamp};
+use yepiao_store::{Connection, StoreError, TextEnum};
 
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 /// The pause before a held message is tried again.
 pub const RETRY: TimeDelta = TimeDelta::seconds(30);

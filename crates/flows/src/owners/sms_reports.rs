@@ -4,14 +4,12 @@
 //! arrives, for at most a day. The provider's message id is stored for the whole day, to
 //! distinguish known messages from one whose response was lost.
 
-use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message::Message;
 use yepiao_store::owners::sms_report::{self, Report};
-use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
-use zeroize::Zeroizing;
+use yepiao_store::{Connection, StoreError};
 
+use crate::base::prelude::*;
 use crate::owners::sending;
-use crate::{Context, Result, StorageLocation};
 
 /// Column in which the phone number is encrypted.
 const REPORT_PHONE_COLUMN: &str = "sms_reports.phone";

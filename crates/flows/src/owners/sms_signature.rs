@@ -4,13 +4,10 @@
 //! This affects any community that votes only once a year. The status is therefore checked daily
 //! and whenever a poll is announced, while there is still time to renew.
 
-use serde::{Deserialize, Serialize};
-use yepiao_election::language::Text;
+use yepiao_store::Connection;
 use yepiao_store::owners::sms_signature::{self, SignatureState};
-use yepiao_store::{Connection, TimeDelta, Timestamp};
 
-use crate::base::column;
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 const FAULTS_COLUMN: &str = "sms_signatures.faults";
 

@@ -2,18 +2,15 @@
 //! sent once a day per channel.
 
 use yepiao_assembly::message::phone::takes_sms;
-use yepiao_election::language::Text;
 use yepiao_store::accounts::account;
 use yepiao_store::upkeep::alert;
 pub use yepiao_store::upkeep::alert::AlertChannel;
-use yepiao_store::{Connection, StoreError, TimeDelta, Timestamp};
-use zeroize::Zeroizing;
+use yepiao_store::{Connection, StoreError};
 
 use crate::accounts::join::PHONE_COLUMN;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::base::vault::Vault;
 use crate::owners::sms_health;
-use crate::{Context, Result, StorageLocation};
 
 /// The delay before repeating an alert that was sent successfully.
 pub const REPEAT: TimeDelta = TimeDelta::days(1);

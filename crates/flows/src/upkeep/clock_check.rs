@@ -5,17 +5,15 @@ use std::collections::BTreeSet;
 use yepiao_store::base::clock::{last_seen, set_last_seen};
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::named_list;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::timer::{self, TimerAction};
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::rehearsal;
 use crate::base::clock::{self, ClockJump, MAX_DOWNTIME, Tolerance};
+use crate::base::prelude::*;
 use crate::voting::balloting::early_end;
 use crate::voting::convening::polls;
-use crate::{Context, Error, Result};
 
 /// How far the clock may have moved since the person read it.
 const MAX_READING_AGE: TimeDelta = TimeDelta::minutes(10);

@@ -1,14 +1,11 @@
 //! The state of the demo's polls, for the guided tour.
 
-use serde::Serialize;
-use yepiao_assembly::course::Phase;
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, voter};
 
+use crate::base::prelude::*;
 use crate::voting::balloting::opening::slips::{self, SlipLookup};
 use crate::voting::convening::polls;
-use crate::{Context, Error, Result};
 
 /// The stage of the poll, as the tour shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

@@ -7,9 +7,8 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use yepiao_store::StoreError;
-use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 
-use crate::{Error, InternalError, Refusal};
+use crate::base::prelude::*;
 
 /// A background job that a community is waiting for.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

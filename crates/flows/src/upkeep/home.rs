@@ -5,14 +5,12 @@
 //! only if staff voided it. It also omits choices in recorded votes, because a remembered browser
 //! can open it without a code.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::{Purpose, Way};
 use yepiao_election::package::extent_covers;
-use yepiao_election::roll::{UnitAddress, UnitUse, masked_name};
-use yepiao_store::Timestamp;
+use yepiao_election::roll::{UnitUse, masked_name};
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{CommunityId, PollId};
 
+use crate::base::prelude::*;
 use crate::governance::issues;
 use crate::governance::lists::own::{self, Participation};
 use crate::governance::lists::{self, NamedList};
@@ -25,7 +23,6 @@ use crate::voting::balloting::casting::own_ballots::{self, BallotNote};
 use crate::voting::balloting::casting::request_states::{self, RequestProgress};
 use crate::voting::convening::{nominations, polls};
 use crate::voting::results::own_objections;
-use crate::{Context, Error, Refusal, Result};
 
 /// Each list costs several queries. Responses to older lists are shown on those lists' own pages.
 const MAX_ENDED_LISTS: usize = 20;

@@ -6,12 +6,11 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_election::language::Text;
 use yepiao_store::upkeep::known_key::{self, KnownKey, LOOKUP_PREFIX};
 use yepiao_store::upkeep::sealed::COLUMNS;
 use yepiao_store::{self as store, Connection, StoreError};
 
-use crate::StorageLocation;
+use crate::base::prelude::*;
 use crate::base::vault::Vault;
 
 const VAULT_PREFIX: &str = "vault.";

@@ -12,14 +12,13 @@
 //! After an interruption at any step, at most one database is usable, the source still has all its
 //! rows, and the move can be run again.
 
-use yepiao_election::language::Text;
 use yepiao_store::base::identity::{self, IdentityChange};
 use yepiao_store::upkeep::moving::{self, Move, MoveState};
 use yepiao_store::upkeep::transfer::{self, CopiedTable};
 use yepiao_store::{self as store, Connection, MigrationError, StoreError};
 
-use crate::Error;
 use crate::accounts::audit;
+use crate::base::prelude::*;
 use crate::voting::convening::log;
 
 /// The reason why a move failed.

@@ -8,23 +8,21 @@
 use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 
-use jiff::civil::Date;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::{Duty, Law};
 use yepiao_assembly::term::Term;
 use yepiao_assembly::term::proposal::{Proposal, Side};
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office;
-use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId};
+use yepiao_store::text_enum;
 use yepiao_store::upkeep::overview::{self, Preparations};
 use yepiao_store::voting::log::TurnoutRow;
-use yepiao_store::{TimeDelta, Timestamp, text_enum};
 
 use crate::accounts::access::OfficeAccess;
 use crate::accounts::committee::StoredTerm;
 use crate::accounts::roles::Role;
 use crate::accounts::{communities, community_search};
-use crate::base::{column, law};
+use crate::base::law;
+use crate::base::prelude::*;
 use crate::governance::duties::{self, CommunityOverviewData};
 use crate::owners::rolls;
 use crate::upkeep::tasks::{self, Area, CommunityFacts, Task, Urgency};
@@ -32,7 +30,6 @@ use crate::voting::balloting::casting::turnout::Turnout;
 use crate::voting::convening::notice_records;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::reports::filing::{self, FilingWait};
-use crate::{Context, Result};
 
 /// Number of communities whose polls are in memory at once.
 const BATCH_SIZE: usize = 201;

@@ -7,12 +7,10 @@
 //! them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It is
 //! deleted after a week.
 
-use yepiao_store::TimeDelta;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::upkeep::wipe;
 
 use crate::accounts::access::{self, CommunityAccess};
@@ -21,8 +19,8 @@ use crate::accounts::communities;
 use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::rehearsal::{MAX_STAFF, add_title_prefix};
 use crate::accounts::roles::Permission;
+use crate::base::prelude::*;
 use crate::owners::rolls;
-use crate::{Context, Refusal, Result, StorageLocation};
 
 /// How long a rehearsal lasts.
 const LIFETIME: TimeDelta = TimeDelta::days(7);

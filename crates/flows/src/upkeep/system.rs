@@ -1,11 +1,9 @@
 //! Operators' actions that concern the whole service.
 
-use yepiao_store::Timestamp;
-
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::owners::sms_budget::{self, Share};
-use crate::{Context, Result};
 
 /// Logs that an operator sends a test message. The phone number is left out, because the log cannot
 /// be erased.

@@ -5,23 +5,21 @@
 
 use std::collections::HashMap;
 
-use jiff::civil::Date;
 use yepiao_assembly::message::quiet;
 use yepiao_store::accounts::community::{self, Filter};
 use yepiao_store::base::budget_limit::{self, SERVICE_SCOPE, StoredLimit};
 use yepiao_store::base::search::Pattern;
 use yepiao_store::base::stored_bytes;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::{message, sms_count};
-use yepiao_store::{Connection, StoreError, TextEnum as _, Timestamp};
+use yepiao_store::{Connection, StoreError, TextEnum as _};
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
 use crate::base::budgets::{LimitName, Limits, MAX_LIMIT, mib_to_bytes, warning_level};
 use crate::base::files::room::{self, Storage, StorageSpace};
+use crate::base::prelude::*;
 use crate::owners::send_times;
 use crate::owners::sms_budget::{self, Share};
-use crate::{Context, Error, Result};
 
 const EPOCH_DATE: Date = Date::constant(1970, 1, 1);
 /// The UTC offset of China, in minutes.

@@ -9,8 +9,7 @@ use yepiao_store::accounts::community::Community;
 use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
 use super::{Desktop, Explain as _};
-use crate::cli::CommandError;
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 
 /// After a restore, the browser may still suggest an account of the replaced data.
 pub(super) fn show_first_login(desktop: &Desktop, data: &DataFolder) -> Result<(), CommandError> {

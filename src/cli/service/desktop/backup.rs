@@ -7,7 +7,6 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use ring::digest::{SHA256, digest};
-use yepiao_election::language::Language;
 use yepiao_platform::desktop::Drive;
 use yepiao_platform::files::{TEMP_PREFIX, folder_of, shared_temp_file_in, sync_folder};
 use yepiao_server::BackupFolder;
@@ -21,7 +20,7 @@ use super::launch::Started;
 use super::recovery::{self, StickKey};
 use super::secrets::{self, SecretsText};
 use super::{Desktop, restore};
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::service::backup::hash_file;
 use crate::cli::service::rotate;
 

@@ -8,15 +8,13 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use yepiao_election::language::Language;
 use yepiao_server::BackupFolder;
 use yepiao_store::Connection;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community, Filter};
 
 use super::Explain as _;
-use crate::cli::CommandError;
-use crate::cli::terminal::shown;
+use crate::cli::prelude::*;
 
 #[derive(Clone)]
 pub(super) struct DataFolder(pub(super) PathBuf);

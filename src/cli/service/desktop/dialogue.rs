@@ -2,12 +2,11 @@
 
 use std::io::{self, BufRead as _, IsTerminal as _};
 
-use yepiao_election::language::{Language, Text};
 use yepiao_platform as platform;
 use zeroize::Zeroizing;
 
-use crate::cli::CommandError;
-use crate::cli::terminal::{print, wrap_hanging, wrap_prose};
+use crate::cli::prelude::*;
+use crate::cli::terminal::{wrap_hanging, wrap_prose};
 
 /// What pressing Enter without a number does.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -3,11 +3,10 @@
 use std::fs;
 use std::path::PathBuf;
 
-use yepiao_election::language::Language;
 use yepiao_platform::desktop::{Drive, other_drives};
 
 use super::data_folder::DataFolder;
-use crate::cli::terminal::{printable, shown};
+use crate::cli::prelude::*;
 
 /// The same in both languages, so that any computer finds it.
 pub(super) const STICK_FOLDER: &str = "业票备份";

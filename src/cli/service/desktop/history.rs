@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use yepiao_election::language::Language;
 use yepiao_flows::accounts::audit::SERVICE_CHAIN;
 use yepiao_store::accounts::audit;
 use yepiao_store::accounts::community::Community;
@@ -14,7 +13,7 @@ use yepiao_store::{Connection, StoreError};
 
 use super::Explain as _;
 use super::data_folder::DataFolder;
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 
 /// What has happened in a database. Rehearsals are left out, because they get deleted.
 pub(super) struct History {

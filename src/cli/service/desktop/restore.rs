@@ -7,7 +7,6 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use yepiao_election::language::{Language, Text};
 use yepiao_platform::desktop::Drive;
 use yepiao_server::{Service, describe_time};
 use yepiao_store::upkeep::contents::{self, Contents};
@@ -19,10 +18,9 @@ use super::history::History;
 use super::home::Draft;
 use super::recovery::{self, LockedSecrets};
 use super::{Desktop, Explain as _, backup, drives, launch, secrets};
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::service::backup::read_system_clock;
 use crate::cli::service::restore::{Request, restore};
-use crate::cli::terminal::printable;
 
 /// A backup that has been restored into a draft and checked, so its stick is no longer needed.
 struct Candidate {

@@ -4,11 +4,9 @@
 use std::io::{self, BufRead as _, BufReader};
 use std::process::{Command, Stdio};
 
-use yepiao_election::language::Text;
-
 use super::Desktop;
 use super::dialogue::OnEnter;
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Devices {

@@ -3,13 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, poll, restoration};
 use yepiao_store::{Connection, StoreError};
 
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 
 #[derive(Default)]
 pub(in crate::cli) struct LostPolls {

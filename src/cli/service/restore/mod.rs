@@ -12,9 +12,8 @@ mod words;
 
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use rand_core::Rng as _;
-use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_server::BackupFolder;
 use yepiao_store::upkeep::contents::Contents;
@@ -28,8 +27,8 @@ pub(in crate::cli) use self::words::{describe_contents, describe_undone_changes}
 use super::backup::{describe_store_error, read_clock};
 use super::{describe_start_fault, options, rotate};
 use crate::cli::files::folder_of;
-use crate::cli::terminal::{print, shown};
-use crate::cli::{CommandError, Exit, random};
+use crate::cli::prelude::*;
+use crate::cli::random;
 
 pub(super) fn command(lang: Language) -> Command {
     let flag =

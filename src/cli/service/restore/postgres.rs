@@ -2,14 +2,13 @@
 
 use std::path::Path;
 
-use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreError, RestoreMark};
 use yepiao_store::upkeep::dump::{self, Dump};
 use yepiao_store::{self as store, Connection, Timestamp};
 
 use super::source::Source;
 use super::{Engine, words};
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::service::backup::{check_free_space, create_temp_file_beside, sync_and_rename};
 
 pub(super) struct Postgres<'p> {

@@ -5,7 +5,6 @@ use std::io::{self, BufRead as _, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 use tempfile::TempDir;
-use yepiao_election::language::Language;
 use yepiao_platform::private;
 use yepiao_server::BackupFolder;
 use yepiao_store as store;
@@ -15,11 +14,10 @@ use yepiao_store::upkeep::dump::Dump;
 
 use super::sqlite::{copy_journals, write_private};
 use super::words;
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::service::backup::{
     UNFINISHED_PREFIX, cannot_read, cannot_write, hash_file, read_clock, remove_abandoned_files,
 };
-use crate::cli::terminal::shown;
 
 /// The first bytes of a file that `pg_dump --format=custom` has written.
 const DUMP_SIGNATURE: &[u8] = b"PGDMP";

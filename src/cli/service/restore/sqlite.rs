@@ -4,7 +4,6 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_platform::{files, private};
 use yepiao_store::upkeep::transfer;
@@ -12,8 +11,8 @@ use yepiao_store::{self as store, Connection, StoreError, Timestamp};
 
 use super::source::Source;
 use super::{Engine, words};
-use crate::cli::CommandError;
 use crate::cli::files::folder_of;
+use crate::cli::prelude::*;
 use crate::cli::service::backup::cannot_write;
 
 /// These files hold the newest changes of a database that was not closed cleanly.

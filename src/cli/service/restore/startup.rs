@@ -1,13 +1,12 @@
 //! Keeps the service from starting on a partly restored PostgreSQL database.
 
-use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring;
 use yepiao_server::Service;
 use yepiao_store::accounts::audit;
 use yepiao_store::voting::restoration;
 use yepiao_store::{self as store, Connection, StoreError};
 
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 
 /// Checks the database after an attempt to open it. Any earlier, another instance could still be
 /// creating the tables.

@@ -3,16 +3,14 @@
 use std::fmt::Display;
 use std::path::Path;
 
-use yepiao_election::language::{Language, Text};
 use yepiao_flows::upkeep::restoring::{Existing, RestoreError};
 use yepiao_server::describe_time;
 use yepiao_store::upkeep::contents::Contents;
 use yepiao_store::{self as store, DumpError, MigrationError, StoreError, Timestamp};
 
 use super::Restored;
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::service::backup::{INSTALL_POSTGRES_TOOLS, describe_store_error};
-use crate::cli::terminal::{printable, shown};
 
 const MAX_LISTED_COMMUNITIES: usize = 5;
 

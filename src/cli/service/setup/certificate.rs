@@ -9,12 +9,11 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
 use rustls::sign::CertifiedKey;
 use rustls::{CertificateError, Error, RootCertStore};
-use yepiao_election::language::{Language, Text};
 use zeroize::Zeroizing;
 
+use crate::cli::files;
+use crate::cli::prelude::*;
 use crate::cli::service::setup::typed::{Domain, unquote};
-use crate::cli::terminal::printable;
-use crate::cli::{CommandError, files};
 
 /// A currently valid certificate for the domain, with its intermediate certificates.
 pub(super) struct CertificateChain {

@@ -3,13 +3,12 @@
 
 use std::io::{self, BufRead as _, Read as _};
 
-use clap::ArgMatches;
 use yepiao_assembly::roll_import::typed::half_width;
-use yepiao_election::language::{Language, Text};
 use zeroize::Zeroizing;
 
-use crate::cli::terminal::{print, printable, wrap_hanging, wrap_prose};
-use crate::cli::{CommandError, files};
+use crate::cli::files;
+use crate::cli::prelude::*;
+use crate::cli::terminal::{wrap_hanging, wrap_prose};
 
 /// The longest line that is read, in bytes.
 const MAX_LINE_BYTES: u64 = 4096;

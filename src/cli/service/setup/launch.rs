@@ -2,16 +2,14 @@
 
 use std::time::{Duration, Instant};
 
-use yepiao_election::language::Text;
-
+use crate::cli::prelude::*;
 use crate::cli::service::setup::caddy::HttpsMode;
 use crate::cli::service::setup::dialogue::{Dialogue, parse_yes_or_no};
 use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::{self, Machine, ProgramOutput};
 use crate::cli::service::setup::questions::ALERT_VARIABLE;
 use crate::cli::service::setup::sms;
-use crate::cli::terminal::print;
-use crate::cli::{CommandError, client, qr};
+use crate::cli::{client, qr};
 
 /// How long to wait for the service to respond, or for Caddy to get a certificate.
 const START_TIMEOUT: Duration = Duration::from_secs(45);

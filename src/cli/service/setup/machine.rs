@@ -8,12 +8,11 @@ use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
+use crate::cli::files;
+use crate::cli::prelude::*;
 use crate::cli::service::setup::settings_file::SettingsFile;
-use crate::cli::terminal::printable;
-use crate::cli::{CommandError, files};
 
 pub(super) const PROGRAM: &str = "/usr/bin/yepiao";
 pub(super) const HOME: &str = "/var/lib/yepiao";

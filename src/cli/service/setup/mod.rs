@@ -18,13 +18,12 @@ mod typed;
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::value_parser;
 use dialogue::Dialogue;
 use machine::Machine;
-use yepiao_election::language::Language;
 
 use crate::cli::files::optional_path;
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 pub(super) fn command(lang: Language) -> Command {
     let answer = |name: &'static str, value: &'static str, zh, en| {

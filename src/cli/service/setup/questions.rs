@@ -4,18 +4,17 @@ use std::net::ToSocketAddrs as _;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Component, Path, PathBuf};
 
-use yepiao_election::language::{Language, Text};
 use yepiao_server::{AlertWebhook, Site};
 use zeroize::Zeroizing;
 
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::service::setup::caddy::{self, HttpsMode};
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::{Machine, USER};
 use crate::cli::service::setup::typed::{self, Domain};
 use crate::cli::service::setup::{certificate, sms};
-use crate::cli::terminal::{pad, print, printable};
+use crate::cli::terminal::pad;
 
 /// The variable that stores the HTTPS choice for the next setup run. The service does not read it.
 const HTTPS_VARIABLE: &str = "YEPIAO_SETUP_HTTPS";

@@ -4,11 +4,12 @@ use std::path::Path;
 
 use yepiao_assembly::message::set::{TemplateSet, template_title};
 use yepiao_assembly::message::signature;
-use yepiao_election::language::Text;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_server::{Keys, Provider, ProviderSettings, Sms, SmsError, SmsLevel, SmsSender};
 use zeroize::Zeroizing;
 
+use crate::cli::files;
+use crate::cli::prelude::*;
 use crate::cli::service::backup::read_system_clock;
 use crate::cli::service::describe_start_fault;
 use crate::cli::service::setup::dialogue::Dialogue;
@@ -16,8 +17,6 @@ use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::Machine;
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed;
-use crate::cli::terminal::{print, printable};
-use crate::cli::{CommandError, files};
 
 const LATER_LABEL: Text = ["以后再说", "later"];
 const PROVIDER_CHOICES: [(&str, Text); 5] = [

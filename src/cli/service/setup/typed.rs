@@ -4,9 +4,8 @@ use std::fmt;
 
 use yepiao_assembly::pasted::clean_line;
 use yepiao_assembly::roll_import::typed::half_width;
-use yepiao_election::language::Language;
 
-use crate::cli::CommandError;
+use crate::cli::prelude::*;
 use crate::cli::terminal::needs_escaping;
 
 /// The longest name or contact, in characters.

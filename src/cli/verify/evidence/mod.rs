@@ -13,7 +13,6 @@ use yepiao_election::evidence::audit::{Evidence, EvidenceError, audit};
 use yepiao_election::evidence::count::Status;
 use yepiao_election::evidence::kept::{Claim, Kept, Outcome, Verdict};
 use yepiao_election::evidence::list::LineLeaf;
-use yepiao_election::language::Language;
 use yepiao_election::log::note::MAX_NOTE;
 use yepiao_election::record::container::Container;
 
@@ -21,8 +20,7 @@ use super::Style;
 use super::input::{FileError, Input};
 use super::subject::Source;
 use crate::cli::files::{as_link, as_utf8};
-use crate::cli::terminal::print;
-use crate::cli::{CommandError, Exit};
+use crate::cli::prelude::*;
 
 /// The results of all checks.
 pub(super) struct Checked {

@@ -7,12 +7,11 @@ use yepiao_election::evidence::file::Form;
 use yepiao_election::evidence::fingerprint;
 use yepiao_election::evidence::kept::{Claim, Kept, Outcome, Verdict};
 use yepiao_election::evidence::list::{LineLeaf, Purpose};
-use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::{Majority, Subject};
 
 use super::warnings::{list_other_verdicts, list_warnings};
 use super::{Checked, words};
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 use crate::cli::verify::figures::{Row, describe_electorate};
 use crate::cli::verify::sheet::{
     Code, FILE_CODE_ADVICE, Finding, Sheet, format_time, name_verdict, shorten,

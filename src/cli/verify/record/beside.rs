@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
 use yepiao_election::extract::{Extract, ExtractError};
-use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_election::record::AuditedRecord;
 use yepiao_election::record::files::{CERTIFICATE, OPENING, RULINGS};
@@ -15,7 +14,7 @@ use yepiao_election::stamp::{MAX_STAMP_BYTES, Stamp, StampError};
 
 use super::kept::Agreement;
 use super::{Given, InputError, note};
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 use crate::cli::verify::human::TEXT;
 use crate::cli::verify::input::Input;
 use crate::cli::verify::sheet::{Finding, format_time};

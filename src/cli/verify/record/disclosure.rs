@@ -2,7 +2,6 @@
 
 use yepiao_election::disclosure::{Level, Line, Period, Remark};
 use yepiao_election::envelope::EnvelopeCounts;
-use yepiao_election::language::{Language, Text};
 use yepiao_election::outcome::CommitteeVerdict;
 use yepiao_election::record::AuditedRecord;
 use yepiao_election::rules::Identification;
@@ -10,7 +9,7 @@ use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 use super::outcome::Outcome;
 use super::{Checked, ballots, remarks};
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 
 /// The maximum length of a line, which leaves room for the longest reason and names.
 const MAX_LINE_CHARS: usize = 2_000;

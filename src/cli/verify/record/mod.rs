@@ -23,7 +23,6 @@ pub(in crate::cli) use later::{address, entries};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::Disclosure;
 use yepiao_election::evidence::kept::decode_link;
-use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
 use yepiao_election::log::note::{MAX_NOTE, Note, NoteFault};
 use yepiao_election::log::receipt::{Receipt, ReceiptFault};
@@ -39,9 +38,8 @@ use super::input::{FileError, Input};
 use super::progress::Line;
 use super::subject::{Contents, Source, Subject};
 use crate::cli::files::{as_link, as_utf8};
-use crate::cli::terminal::{print, shown};
+use crate::cli::prelude::*;
 use crate::cli::vault::read_small;
-use crate::cli::{CommandError, Exit};
 
 /// Opens and audits a record for use by another command.
 pub(in crate::cli) fn audited(

@@ -4,13 +4,12 @@ use std::collections::BTreeSet;
 
 use yepiao_election::certificate::public::{AreaCheck, PublicItem, Votes};
 use yepiao_election::certificate::{Candidate, DecisionItem, Sentence};
-use yepiao_election::language::Language;
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Tie};
 use yepiao_election::package::Part;
 use yepiao_election::record::{AuditedRecord, Edition};
 use yepiao_election::weight::Weight;
 
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 use crate::cli::verify::figures::Figure;
 use crate::cli::verify::human::TEXT;
 

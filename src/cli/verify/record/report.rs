@@ -6,7 +6,6 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::disclosure::{Level, Line};
 use yepiao_election::evidence::kept::Verdict;
-use yepiao_election::language::{Language, Text};
 use yepiao_election::log::opening::Maker;
 use yepiao_election::outcome::{CommitteeVerdict, Majority};
 use yepiao_election::record::files::CERTIFICATE;
@@ -17,7 +16,7 @@ use yepiao_election::record::{
 use super::kept::Agreement;
 use super::outcome::{Outcome, ShownItem, ShownResult};
 use super::{Checked, disclosure, edition, human, remarks};
-use crate::cli::terminal::printable;
+use crate::cli::prelude::*;
 use crate::cli::text::{Chinese as _, record_check};
 use crate::cli::verify::figures::{Figure, Row, describe_electorate};
 use crate::cli::verify::sheet::{

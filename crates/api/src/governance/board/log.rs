@@ -1,7 +1,5 @@
 //! Public routes for the board's signed log.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_election::evidence::file::Contents;
 use yepiao_election::evidence::fingerprint;
 use yepiao_flows::accounts::communities;
@@ -9,13 +7,7 @@ use yepiao_flows::base::column;
 use yepiao_flows::governance::board::evidence;
 use yepiao_flows::governance::board::log::{self, BoardLog};
 use yepiao_flows::governance::lists;
-use yepiao_flows::{Context, Error};
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Answer, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router, add_routes,
-    to_rfc3339,
-};
-use yepiao_store::ids::CommunityId;
+use yepiao_server::prelude::*;
 
 use crate::governance::board::views::EntryPath;
 

@@ -4,8 +4,6 @@ mod log;
 mod public;
 mod views;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
@@ -15,16 +13,10 @@ use yepiao_flows::base::fields;
 use yepiao_flows::governance::board::{self, FinalCost, NewEntry, PollChange, PollNews};
 use yepiao_flows::governance::duties;
 use yepiao_flows::voting::results::approved_costs;
-use yepiao_flows::{Error, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::board::{render_entry, render_stair_poster};
 use yepiao_server::views::agenda::{Annex, convert_all};
-use yepiao_server::{
-    Access, Body, CommunityPath, Page, PathParams, PendingAnswer, QueryParams, Router, StaffCall,
-    add_routes,
-};
 use yepiao_store::TextEnum as _;
-use yepiao_store::ids::{BoardEntryId, PollId};
 
 use crate::governance::board::views::{
     BoardAccounts, BoardEntry, BoardFeedItem, BoardPeriod, BoardQuery, EntryPath, LastAccounts,

@@ -1,26 +1,19 @@
 //! Public routes for a community's page and notice board. Every community has a public page, except
 //! rehearsal communities.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
-use yepiao_flows::Error;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::{board, lost_periods};
 use yepiao_flows::owners::{claims, rolls};
 use yepiao_flows::voting::convening::polls;
+use yepiao_server::SearchQuery;
 use yepiao_server::http::download::send_annex;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::board::render_entry;
 use yepiao_server::views::rolls::{VotersFilter, VotersQuery};
 use yepiao_server::views::shares::Shares;
-use yepiao_server::{
-    Answer, Call, CommunityPath, Page, PathParams, PendingAnswer, Public, QueryParams, Rfc3339,
-    Router, SearchQuery, add_routes, to_rfc3339,
-};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{BoardEntryId, CommunityId};
 
 use crate::governance::board::views::{
     BoardEntry, BoardFeedItem, BoardQuery, EntryPath, LastAccounts,

@@ -1,22 +1,19 @@
 //! The JSON types of the notice board.
 
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Remainder, Settlement};
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::relay::Enterer;
 use yepiao_flows::base::fields;
 use yepiao_flows::governance::board::feed::{self, FeedItem, FeedSource};
 use yepiao_flows::governance::board::{self, PostedEntry};
-use yepiao_flows::{Context, Error};
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::{Annex, convert_all};
 use yepiao_server::views::take_downs::TakeDownMark;
-use yepiao_server::{Page, PageQuery, Result, Rfc3339, parse_cursor_key, to_rfc3339};
 use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::EntryState;
-use yepiao_store::ids::{BoardEntryId, CommunityId};
 
 /// Path parameters of an entry.
 #[derive(Deserialize, utoipa::IntoParams)]

@@ -1,11 +1,7 @@
 //! Lets staff publish a reply from the property company.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::governance::issues::{approval, handle};
-use yepiao_server::http::reply;
-use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 
 use crate::governance::issues::{IssuePath, parse_number};
 

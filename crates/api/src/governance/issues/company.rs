@@ -1,16 +1,8 @@
 //! The property company's accounts. They are invited like staff, with the role `property_company`.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::governance::issues::company;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, StaffCall,
-    add_routes,
-};
+use yepiao_server::prelude::*;
 use yepiao_store::accounts::company_staff::CompanyAccount;
-use yepiao_store::ids::AccountId;
 
 /// Path parameters of an account of the property company.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

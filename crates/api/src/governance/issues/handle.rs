@@ -1,24 +1,17 @@
 //! Routes for handling issues. The chair, members and supervisors handle all issues; the property
 //! company only those assigned to it.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access::IssueAccess;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::fields;
 use yepiao_flows::governance::issues::handle::{self, Assignment, ReplyInput};
 use yepiao_flows::governance::issues::links::{self, Link};
 use yepiao_flows::governance::issues::{self, IssueProgress, ReporterDetail};
-use yepiao_flows::{Context, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::views::law::DueDay;
 use yepiao_server::views::own_statements::HeldReply;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
-    Rfc3339, Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
-};
 use yepiao_store::governance::issue::Issue;
-use yepiao_store::ids::{FileId, NamedListId};
 
 use crate::governance::issues::{
     IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number,

@@ -9,17 +9,13 @@ mod handle;
 mod own;
 mod public;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::relay::Enterer;
 use yepiao_flows::governance::issues::links::{Link, LinkKind, LinkStage, LinkTarget};
 use yepiao_flows::governance::issues::{self, IssueCount, IssueProgress, PublishedReply};
-use yepiao_flows::{Context, Error};
+use yepiao_server::prelude::*;
 use yepiao_server::views::own_statements::HeldReply;
 use yepiao_server::views::take_downs::TakeDownMark;
-use yepiao_server::{Page, Rfc3339, Router, to_rfc3339};
 use yepiao_store::governance::issue::{Issue, IssueState, Party};
-use yepiao_store::ids::CommunityId;
 
 pub(crate) fn routes(router: &mut Router) {
     public::routes(router);

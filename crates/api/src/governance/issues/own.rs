@@ -1,16 +1,11 @@
 //! An owner's own issues: read them, add to them, withdraw an objection to a list.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::issues::own;
 use yepiao_flows::owners::pass;
 use yepiao_flows::owners::raisers::Addition;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::own_statements::{NewAddition, OwnIssueView};
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes,
-};
 
 use crate::governance::issues::{IssuePath, parse_number};
 

@@ -1,23 +1,16 @@
 //! Public routes: raise an issue or object to a list, add photos, and read the replies.
 
 use actix_web::web::Payload;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::base::statement::Statement;
 use yepiao_flows::governance::issues::raise::{self, IssueInput};
 use yepiao_flows::governance::issues::{self, approval, links};
 use yepiao_flows::owners::raisers;
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::state::limits::Submission;
 use yepiao_server::views::own_statements::HeldReply;
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, Public,
-    QueryParams, Router, add_routes, parse_cursor_key,
-};
-use yepiao_store::ids::NamedListId;
-use zeroize::Zeroizing;
 
 use crate::governance::issues::{
     IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number,

@@ -1,18 +1,11 @@
 //! Owners' comments on a draft document, and the staff's answers.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::comments::{self, AnswerInput, Comment};
-use yepiao_flows::{self as flows, Context, Permission};
-use yepiao_server::http::reply;
+use yepiao_flows::{self as flows};
+use yepiao_server::prelude::*;
 use yepiao_server::views::lists::ListPath;
 use yepiao_server::views::take_downs::TakeDownMark;
-use yepiao_server::{
-    Access, Answer, Body, Call, PathParams, PendingAnswer, Public, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
-};
-use yepiao_store::ids::NamedListId;
 
 /// A comment on a draft, without the owner's name.
 #[derive(Serialize, ToSchema)]

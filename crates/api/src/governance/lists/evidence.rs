@@ -1,17 +1,10 @@
 //! Routes for downloading a list's `evidence.zip` and checking a saved receipt.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::list::{Purpose, State};
-use yepiao_flows::Permission;
 use yepiao_flows::governance::lists::receipts::{self, ReceiptPlace};
 use yepiao_flows::governance::lists::{self, evidence};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::lists::ListPath;
-use yepiao_server::{
-    Access, Answer, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, StaffCall,
-    add_routes,
-};
 
 use crate::governance::lists::close_due_lists;
 

@@ -2,29 +2,22 @@
 //! papers.
 
 use actix_web::web::{Bytes, Payload};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::list::{LineMark, Status, Way};
+use yepiao_flows::FieldError;
 use yepiao_flows::base::{fields, files};
 use yepiao_flows::governance::lists::entry::{self, Household, LineEntryOutcome};
 use yepiao_flows::governance::lists::lines::{
     self, Evidence, LineContent, LineDetails, NewLine, OwnerComment, RankedLine, Response,
 };
 use yepiao_flows::governance::lists::{self, scans};
-use yepiao_flows::{Error, FieldError, Permission, Refusal};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::{ListPath, parse_answers, to_answer_fields};
 use yepiao_server::views::receipts::ListReceipt;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Answer, Body, PathParams, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
-};
 use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
-use yepiao_store::ids::{FileId, NamedListId};
 
 /// A free-text comment by an owner.
 #[derive(Serialize, Deserialize, ToSchema)]

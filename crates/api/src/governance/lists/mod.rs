@@ -9,24 +9,16 @@ mod shares;
 mod sheets;
 mod table;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::list::{Content, Purpose};
 use yepiao_election::outcome::Subject;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::lists::{self, NamedList, draft, ending, steps};
-use yepiao_flows::{Context, Permission, Refusal};
 use yepiao_server::http::body::LARGE_BODY_LIMIT;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::{Annex, ScopePart, convert_all};
 use yepiao_server::views::lists::{ListPath, ListQuestion, ListView, TotalsView};
-use yepiao_server::{
-    Access, Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Result, Router,
-    StaffCall, add_routes,
-};
-use yepiao_store::ids::CommunityId;
 
 const DEFAULT_DAYS: u16 = 7;
 

@@ -1,22 +1,15 @@
 //! Public routes for named lists, and the routes with which an owner responds.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::list::{LineMark, Way};
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::lines::{OwnerComment, RankedLine, Response};
 use yepiao_flows::governance::lists::own::{self, Participation};
 use yepiao_server::http::download::send_annex;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::{ListPath, ListView, parse_answers, to_answer_fields};
 use yepiao_server::views::receipts::ListReceipt;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
-    add_routes, to_rfc3339,
-};
-use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::governance::lists::comments::ListComment;
 use crate::governance::lists::lines::ListRemark;

@@ -1,21 +1,14 @@
 //! Routes for splitting the cost of a recorded vote's project between flats.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::agreed_shares::{FloorShare, Payer};
 use yepiao_assembly::spelling::sum::find_only_sum;
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::shares::{self, FlatShare, ShareSummary};
-use yepiao_flows::{Error, Permission};
 use yepiao_server::http::body::LARGE_BODY_LIMIT;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::ListPath;
 use yepiao_server::views::rolls::{Address, Unit};
-use yepiao_server::{
-    Access, Answer, Body, Call, PathParams, PendingAnswer, Public, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
-};
 
 /// A total cost, and the flats that share it.
 #[derive(Deserialize, ToSchema)]

@@ -1,17 +1,14 @@
 //! Printable sheets of a consultation, and its table as a spreadsheet.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists::{self, NamedList, table};
-use yepiao_flows::{CommunityAccess, Context, Permission, write_error};
-use yepiao_server::http::reply;
+use yepiao_flows::{CommunityAccess, write_error};
+use yepiao_server::Callers;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::lists::{ListSheets, TableData};
 use yepiao_server::render::workbook::XLSX_MEDIA_TYPE;
 use yepiao_server::state::service::Service;
 use yepiao_server::views::lists::ListPath;
-use yepiao_server::{Access, Answer, Callers, PathParams, Result, Router, StaffCall, add_routes};
-use yepiao_store::ids::{CommunityId, NamedListId};
 
 /// Path parameters of a sheet of a list.
 #[derive(Deserialize, utoipa::IntoParams)]

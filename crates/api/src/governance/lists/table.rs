@@ -1,21 +1,15 @@
 //! The final table of a closed list: every valid response with the voter's name, to be handed to
 //! the authorities.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::list::table::TableRow;
 use yepiao_assembly::list::{LineMark, Way};
-use yepiao_flows::Permission;
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::table::{self, FinalTable};
 use yepiao_server::http::problem::Problem;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::{ListPath, to_answer_fields};
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Answer, PathParams, Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
 use yepiao_store::Timestamp;
 
 /// The voters with a valid response, in the order of the roll.

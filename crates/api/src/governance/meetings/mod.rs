@@ -3,8 +3,6 @@
 mod views;
 
 use actix_web::web::{Bytes, Payload};
-use serde::Deserialize;
-use utoipa::ToSchema;
 use views::{CommitteeMeeting, MeetingAttendance, MeetingSummary, respond_with_meeting};
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::meeting::{Resolution, powers};
@@ -14,14 +12,8 @@ use yepiao_flows::governance::duties;
 use yepiao_flows::governance::meetings::minutes::{self, MinutesInput};
 use yepiao_flows::governance::meetings::plan::{self, PlanInput};
 use yepiao_flows::governance::meetings::{self, Meeting, evidence};
-use yepiao_flows::{Error, Permission, Refusal};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::minutes::render_minutes;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
-    StaffCall, add_routes,
-};
-use yepiao_store::ids::{FileId, MeetingId};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "meetings", {

@@ -1,18 +1,16 @@
 //! The JSON types of committee meetings.
 
 use jiff::civil::Date;
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::duties::{Duty, Event, Law};
 use yepiao_assembly::meeting::{
     Absence, Attendee, Minutes, Needed, Resolution, Verdict, powers, words,
 };
+use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::committee;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::meetings::{self, LawAndDate, Meeting, minutes};
-use yepiao_flows::{CommunityAccess, Context};
 use yepiao_server::HandlerError;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::law::Citation;
 use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::governance::meeting::MeetingState;

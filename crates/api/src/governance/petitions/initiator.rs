@@ -2,23 +2,16 @@
 //! petition.
 
 use actix_web::web::Bytes;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
+use yepiao_flows::Result;
 use yepiao_flows::governance::petitions::proof::Claimant;
 use yepiao_flows::governance::petitions::{Petition, evidence, initiator, remembered};
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
-use yepiao_flows::{Context, Result};
-use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::petitions::render_table;
 use yepiao_server::views::rolls::Unit;
 use yepiao_server::views::sms::SmsUnavailable;
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes,
-};
-use yepiao_store::ids::{CommunityId, ListLineId, NamedListId};
-use zeroize::Zeroizing;
 
 use crate::governance::petitions::PetitionPath;
 use crate::governance::petitions::views::{

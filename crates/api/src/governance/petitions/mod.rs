@@ -5,9 +5,7 @@ mod public;
 mod staff;
 mod views;
 
-use serde::Deserialize;
-use yepiao_server::Router;
-use yepiao_store::ids::{CommunityId, NamedListId};
+use yepiao_server::prelude::*;
 
 /// Path parameters of a petition.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

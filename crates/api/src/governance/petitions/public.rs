@@ -1,11 +1,10 @@
 //! Public routes with which owners open a petition, sign it and withdraw their signatures.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::list::Way;
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_assembly::petition::PetitionKind;
 use yepiao_election::weight::Weight;
+use yepiao_flows::Result;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::base::{fields, law};
 use yepiao_flows::governance::lists::receipts;
@@ -15,21 +14,15 @@ use yepiao_flows::governance::petitions::signing::{self, Signer};
 use yepiao_flows::governance::petitions::{self, Petition, remembered, signatures};
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::rolls;
-use yepiao_flows::{Context, Result};
-use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::petitions::render_form;
 use yepiao_server::state::limits::Submission;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::receipts::ListReceipt;
 use yepiao_server::views::rolls::{Address, Unit};
 use yepiao_server::views::sms::SmsUnavailable;
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
-    add_routes, to_rfc3339,
-};
 use yepiao_store::TextEnum as _;
-use zeroize::Zeroizing;
 
 use crate::governance::petitions::PetitionPath;
 use crate::governance::petitions::views::{

@@ -1,12 +1,8 @@
 //! Staff routes for petitions. They are read-only: the committee cannot change a petition.
 
-use serde::Serialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::governance::petitions::{evidence, supervision};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::petitions::render_table;
-use yepiao_server::{Access, Answer, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 
 use crate::governance::petitions::PetitionPath;
 use crate::governance::petitions::views::{PetitionDetails, PetitionView, ViewerRole};

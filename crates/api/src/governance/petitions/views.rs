@@ -1,19 +1,18 @@
 //! The JSON types of petitions.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::duties::{Measure, Threshold};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::petition::{PetitionKind, round_area};
 use yepiao_election::rules::Ruled;
 use yepiao_election::weight::Weight;
+use yepiao_flows::Result;
 use yepiao_flows::governance::lists::table;
 use yepiao_flows::governance::petitions::answer::load_answer;
 use yepiao_flows::governance::petitions::tally::SignatureTally;
 use yepiao_flows::governance::petitions::{
     Petition, PetitionState, disclosure, evidence, initiator, signatures, supervision,
 };
-use yepiao_flows::{Context, Result};
+use yepiao_server::prelude::*;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::law::{Citation, DueDay};
@@ -22,9 +21,7 @@ use yepiao_server::views::receipts::ListSignedEnd;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::views::sms::SmsUnavailable;
 use yepiao_server::views::take_downs::TakeDownMark;
-use yepiao_server::{Rfc3339, to_rfc3339};
 use yepiao_store::Timestamp;
-use zeroize::Zeroizing;
 
 /// The reply to a request for a code. It does not reveal whether a code was sent.
 #[derive(Serialize, ToSchema)]

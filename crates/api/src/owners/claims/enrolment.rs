@@ -1,21 +1,13 @@
 //! The routes through which an owner enrols her phone, and moves to another one.
 
 use actix_web::web::Payload;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::owners::claims::{self, Proof, keys};
 use yepiao_flows::owners::remembered;
 use yepiao_flows::voting::balloting::enrolments::own;
-use yepiao_flows::{Error, Refusal};
-use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, QueryParams, Router,
-    add_routes,
-};
+use yepiao_server::prelude::*;
 use yepiao_store::owners::enrolment::Way;
-use zeroize::Zeroizing;
 
 use crate::owners::claims::StoredFile;
 use crate::owners::claims::public::ClaimNumberPath;

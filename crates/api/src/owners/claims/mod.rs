@@ -9,9 +9,7 @@ mod review;
 mod second_review;
 mod state;
 
-use serde::Serialize;
-use utoipa::ToSchema;
-use yepiao_server::{Rfc3339, Router, to_rfc3339};
+use yepiao_server::prelude::*;
 use yepiao_store::base::file::{File, StoredMediaType};
 
 pub(crate) fn routes(router: &mut Router) {

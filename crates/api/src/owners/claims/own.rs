@@ -1,15 +1,11 @@
 //! SMS verification for claimants. Entering the code verifies a new phone number and gives access
 //! to the claims that were filed with it.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::owners::claims;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::claims::OwnClaim;
 use yepiao_server::views::sms::SmsUnavailable;
-use yepiao_server::{Answer, Body, Call, CommunityPath, PathParams, Public, Router, add_routes};
-use zeroize::Zeroizing;
 
 /// The phone number to send a code to.
 #[derive(Deserialize, ToSchema)]

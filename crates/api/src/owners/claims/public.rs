@@ -2,21 +2,16 @@
 //! withdraw it.
 
 use actix_web::web::Payload;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::base::fields;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::owners::claims::{self, ClaimCredentials, ClaimInput};
 use yepiao_flows::voting::balloting::enrolments::own;
-use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
+use yepiao_server::prelude::*;
 use yepiao_server::state::limits::Submission;
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{Answer, Body, Call, CommunityPath, PathParams, Public, Router, add_routes};
-use yepiao_store::ids::FileId;
 use yepiao_store::owners::claim::Basis;
 use yepiao_store::owners::enrolment::Way;
-use zeroize::Zeroizing;
 
 use crate::owners::claims::StoredFile;
 use crate::owners::claims::state::ClaimState;

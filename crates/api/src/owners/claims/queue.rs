@@ -1,13 +1,9 @@
 //! The reviewers' queue.
 
-use serde::Serialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::enrolments::queue::{self, Entry, Part};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::voters::Claim;
-use yepiao_server::{Access, PendingAnswer, Rfc3339, Router, StaffCall, add_routes, to_rfc3339};
 use yepiao_store::owners::enrolment::Way;
 
 pub(super) fn routes(router: &mut Router) {

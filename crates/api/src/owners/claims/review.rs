@@ -1,33 +1,26 @@
 //! The preparatory group's review of claims. Each access to personal data is logged.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::name;
 use yepiao_election::language::Text;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
+use yepiao_flows::FieldError;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::claims::{self, DocumentData, RollChange};
 use yepiao_flows::owners::rolls::{Owner, UnitContent};
 use yepiao_flows::voting::balloting::enrolments::review::{self, Approval, EnrolmentReview};
 use yepiao_flows::voting::balloting::late_owners;
-use yepiao_flows::{Context, Error, FieldError, Permission, Refusal};
-use yepiao_server::http::reply;
+use yepiao_server::HandlerError;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::claims::SecondReview;
 use yepiao_server::views::identity_checks::AdvanceCheck;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::unusual_values::UnusualValue;
 use yepiao_server::views::voters::Claim;
-use yepiao_server::{
-    Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, QueryParams, Router,
-    StaffCall, add_routes,
-};
-use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim;
 use yepiao_store::owners::enrolment::Way;
-use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
 use crate::owners::claims::StoredFile;

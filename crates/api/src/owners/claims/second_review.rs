@@ -1,12 +1,8 @@
 //! The second review of a claim that was confirmed after a poll's roll was frozen.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::late_owners;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::claims::SecondVerdict;
-use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
 
 use crate::owners::claims::review::ClaimPath;
 

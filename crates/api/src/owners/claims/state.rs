@@ -1,20 +1,16 @@
 //! A claim as its claimant sees it.
 
-use serde::Serialize;
-use utoipa::ToSchema;
-use yepiao_flows::Context;
 use yepiao_flows::owners::claims::{self, PersonalData, Proof, photo};
 use yepiao_flows::voting::balloting::enrolments::own;
 use yepiao_flows::voting::balloting::enrolments::standing::{self, Stage, Standing};
 use yepiao_flows::voting::balloting::late_owners;
+use yepiao_server::prelude::*;
 use yepiao_server::views::claims::to_claimed_unit;
 use yepiao_server::views::identity_checks::AdvanceCheck;
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{Result, Rfc3339, to_rfc3339};
 use yepiao_store::owners::claim::{Claim, ClaimStatus, RejectionReason};
 use yepiao_store::owners::enrolment::Way;
 use yepiao_store::voting::late_owner::LateOwnerState;
-use zeroize::Zeroizing;
 
 use crate::owners::claims::StoredFile;
 

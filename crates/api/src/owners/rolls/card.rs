@@ -1,15 +1,12 @@
 //! Everything about one flat and its owner.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_election::log::opening::Maker;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::balloting::card::{self, FlatPollStatus};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::RollVoter;
 use yepiao_server::views::voters::{Claim, PaperListItem, SlipListItem};
-use yepiao_server::{Access, PendingAnswer, QueryParams, Router, StaffCall, add_routes};
 
 use crate::owners::rolls::units::RollUnit;
 

@@ -3,20 +3,15 @@
 
 use std::collections::BTreeSet;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
+use yepiao_flows::FieldError;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
 use yepiao_flows::owners::rolls::import::{self, ImportDraft, RecordedDecision};
-use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{Address, serde_name};
-use yepiao_server::{
-    Access, Answer, Code, Page, PageQuery, PathParams, QueryParams, Rfc3339, Router, StaffCall,
-    add_routes, parse_cursor_key, to_rfc3339,
-};
 
 use crate::owners::rolls::decisions::{check_change, parse_action};
 use crate::owners::rolls::imports::ImportPath;

@@ -1,11 +1,7 @@
 //! The columns of an import, with samples of their content.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::{Column, Field};
-use yepiao_flows::Permission;
-use yepiao_server::http::reply;
-use yepiao_server::{Access, Answer, PathParams, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;

@@ -1,18 +1,13 @@
 //! Decisions about an import: which field each column maps to, and what to do with problem rows.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::{self, Field, RowCode, RowPosition};
+use yepiao_flows::FieldError;
 use yepiao_flows::owners::rolls::decide;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{Error, FieldError, Permission, Refusal};
+use yepiao_server::HandlerError;
 use yepiao_server::http::problem::{Code, Problem};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::serde_name;
-use yepiao_server::{
-    Access, Answer, Body, HandlerError, NO_BODY, PathParams, Result, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::ImportId;
 
 use crate::owners::rolls::imports::{ImportPath, load_import};
 use crate::owners::rolls::views::ColumnMapping;

@@ -1,24 +1,17 @@
 //! A flat as a resource with a stable address, for clients that sync the roll.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
+use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::flats::lock_flat;
 use yepiao_flows::owners::rolls::reading::GivenUnit;
 use yepiao_flows::owners::rolls::sync::{self, SavedFlat, SyncedFlat, SyncedOwner};
-use yepiao_flows::{CommunityAccess, Context, Permission};
+use yepiao_server::FlatPath;
 use yepiao_server::http::body::IgnoredField;
 use yepiao_server::http::call::Conditions;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::unusual_values::UnusualValue;
-use yepiao_server::{
-    Access, Answer, Body, FlatPath, NO_BODY, PathParams, PendingAnswer, Result, Router, StaffCall,
-    add_routes,
-};
-use yepiao_store::ids::UnitId;
-use zeroize::Zeroizing;
 
 use crate::owners::rolls::units::RollUnit;
 

@@ -2,21 +2,16 @@
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::roll::Change;
+use yepiao_flows::FieldError;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import_changes::{self, PreviewedImport};
-use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::problem::Problem;
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::RollChange;
-use yepiao_server::{
-    Access, Answer, Page, PageQuery, PathParams, QueryParams, Result, Router, StaffCall,
-    add_routes, parse_cursor_key,
-};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;

@@ -5,26 +5,19 @@ use std::sync::Arc;
 
 use actix_web::http::header::{HeaderValue, LOCATION};
 use actix_web::{ResponseError as _, web};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
+use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::complete::{CompletedImport, PreparedImport, ReplaceOptions};
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::owners::rolls::{complete, upload};
-use yepiao_flows::{CommunityAccess, Context, Permission, Refusal};
 use yepiao_server::http::problem::{Code, Problem};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{Unit, Weights};
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
 use yepiao_store::TextEnum;
-use yepiao_store::ids::{CommunityId, ImportId, RollId};
 use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
 use crate::owners::rolls::decisions::{CheckedChange, check_change};

@@ -1,8 +1,6 @@
 //! Starts a roll import from JSON rows instead of a file.
 
 use actix_web::web;
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_assembly::pasted::clean_line;
 use yepiao_assembly::roll_import::{Field, RowCode, Waiting};
 use yepiao_election::language::Text;
@@ -10,9 +8,10 @@ use yepiao_election::roll::UnitUse;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::complete::ReplaceOptions;
 use yepiao_flows::owners::rolls::upload;
-use yepiao_flows::{Error, Explanation, InvalidField, Permission, Refusal};
+use yepiao_flows::{Explanation, InvalidField};
+use yepiao_server::HandlerError;
 use yepiao_server::http::body::parse_json;
-use yepiao_server::{Access, Answer, Code, HandlerError, Result, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 use yepiao_store::TextEnum as _;
 
 use super::imports::{RollImport, start_import};

@@ -1,13 +1,8 @@
 //! Questions about owners who have the same name and no ID number.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::owners::rolls::namesakes::{self, QuestionDetails, Verdict};
-use yepiao_flows::{Error, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{Access, Body, NO_BODY, PendingAnswer, Router, StaffCall, add_routes};
-use yepiao_store::ids::RollId;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "rolls", {

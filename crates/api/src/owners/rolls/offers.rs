@@ -1,18 +1,12 @@
 //! Presents an import's problems as one question at a time, each with predefined answers.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::{
     Action, Cause, Field, Offer, OfferKind, Preview, Question, RowPosition,
 };
-use yepiao_flows::Permission;
 use yepiao_flows::owners::rolls::decide_batch::{self, ChosenOffer};
 use yepiao_flows::owners::rolls::import;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Answer, Body, Code, PathParams, QueryParams, Router, StaffCall, add_routes,
-};
 
 use crate::owners::rolls::causes::BulkDecisionResult;
 use crate::owners::rolls::decisions::check_change;

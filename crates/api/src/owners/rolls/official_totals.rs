@@ -1,13 +1,10 @@
 //! The official figures that a roll must match if it began with registrations.
 
-use serde::Serialize;
-use utoipa::ToSchema;
+use yepiao_flows::CommunityAccess;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::official_totals::{self, Size};
-use yepiao_flows::{CommunityAccess, Context, Error, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::OfficialTotals;
-use yepiao_server::{Access, Body, PendingAnswer, Router, StaffCall, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "rolls", {

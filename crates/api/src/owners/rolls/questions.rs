@@ -4,13 +4,11 @@
 use std::collections::BTreeSet;
 
 use actix_web::web;
-use serde::Deserialize;
 use yepiao_assembly::roll_import::{self, RowPosition};
+use yepiao_flows::ResultExt as _;
 use yepiao_flows::owners::rolls::{decide_batch, import};
-use yepiao_flows::{Permission, ResultExt as _};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::XLSX_MEDIA_TYPE;
-use yepiao_server::{Access, Answer, PathParams, QueryParams, Router, StaffCall, add_routes};
 
 use crate::owners::rolls::causes::BulkDecisionResult;
 use crate::owners::rolls::decisions::check_change;

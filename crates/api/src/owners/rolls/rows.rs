@@ -1,20 +1,15 @@
 //! Routes for an import's rows: rows that were not accepted, automatic corrections, and the
 //! unmasked data of one row.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::{self, Preview, RowPosition as Row};
+use yepiao_flows::FieldError;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::problem::{Code, Problem};
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{Address, serde_name};
-use yepiao_server::{
-    Access, Answer, Body, Page, PageQuery, PathParams, QueryParams, Result, Router, StaffCall,
-    add_routes, parse_cursor_key,
-};
 
 use crate::owners::rolls::imports::{ImportPath, load_draft};
 use crate::owners::rolls::names::{NameMasker, respond_with_names};

@@ -1,11 +1,7 @@
 //! The stairwells on the roll, from which staff choose the scope of a poll.
 
-use serde::Serialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::owners::rolls::stairs::{self, Stair};
-use yepiao_server::http::reply;
-use yepiao_server::{Access, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "units", {

@@ -1,7 +1,5 @@
 //! Units of the newest version of the roll, for staff.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::RowCode;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
@@ -12,19 +10,12 @@ use yepiao_flows::owners::rolls::correct::{
 };
 use yepiao_flows::owners::rolls::reading::GivenUnit;
 use yepiao_flows::owners::rolls::units::{self, UnitSummary};
-use yepiao_flows::{Context, Error, Permission};
 use yepiao_server::http::paths::build_flat_link;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::views::unusual_values::UnusualValue;
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, QueryParams, Rfc3339, Router, StaffCall, add_routes,
-    to_rfc3339,
-};
 use yepiao_store::TextEnum;
-use yepiao_store::ids::UnitId;
-use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
 use crate::owners::rolls::versions::{RollVersion, USE_LABELS};

@@ -1,22 +1,15 @@
 //! Versions of the roll.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Change, Finding};
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::program_tokens::Scope;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::version::{self, Version};
 use yepiao_flows::owners::rolls::{overlaps, restore, voters};
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{RollChange, RollVoter, Weights};
-use yepiao_server::{
-    Access, Answer, Body, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Rfc3339,
-    Router, StaffCall, add_routes, parse_cursor_key, to_rfc3339,
-};
-use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 
 use crate::owners::rolls::decisions::CheckedChange;

@@ -2,15 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
 use yepiao_enums::enum_schemas;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import::RecordedDecision;
 use yepiao_flows::owners::rolls::kept::KeptUnit;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{Address, serde_name};
-use yepiao_server::{Rfc3339, to_rfc3339};
 
 /// The effects that a roll change would have on owners.
 #[derive(Serialize, ToSchema)]

@@ -3,13 +3,10 @@
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::owners::rolls::voters::{VoterPager, VoterSummary};
-use yepiao_flows::{Context, Error, Permission};
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::rolls::RollVoter;
-use yepiao_server::{
-    Access, PathParams, PendingAnswer, QueryParams, Router, StaffCall, add_routes, parse_cursor_key,
-};
-use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
 use crate::owners::rolls::versions::VersionPath;

@@ -1,13 +1,8 @@
 //! Saved replacements for unknown cell values, which a community's imports apply automatically.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::owners::rolls::words;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Code, NO_BODY, PathParams, PendingAnswer, Router, StaffCall, add_routes,
-};
+use yepiao_server::prelude::*;
 
 /// Path parameters of a saved word replacement.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

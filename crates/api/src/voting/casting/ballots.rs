@@ -1,19 +1,13 @@
 //! Casting ballots and fetching their receipts.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::ballot::Ballot;
+use yepiao_flows::FieldError;
 use yepiao_flows::base::expiry;
 use yepiao_flows::voting::balloting::casting::cast::{self, IncomingBallot};
-use yepiao_flows::{Error, FieldError, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Answer, Call, Code, PathParams, Public, PublicPollPath, Result, Router, add_routes,
-};
-use yepiao_store::ids::PollId;
+use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

@@ -1,17 +1,12 @@
 //! The public log (checkpoint, proofs and entries), and the public keys for tokens. During voting,
 //! only the hashes of entries are shown.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::upkeep::retention::record::Audience;
 use yepiao_flows::voting::convening::log;
 use yepiao_server::background::counting::readers;
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::state::cast_token::JwkSet;
-use yepiao_server::{
-    Answer, Call, Code, Page, PageQuery, PathParams, PendingAnswer, Public, PublicPollPath,
-    QueryParams, Router, add_routes, parse_cursor_key,
-};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "log", {

@@ -1,12 +1,8 @@
 //! Receipts of lost ballots, for example after the service was restored from a backup.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Context;
 use yepiao_flows::voting::convening::log::lost_receipts::{self, AcceptedReceipt};
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
-use yepiao_server::{Answer, Body, Call, PathParams, Public, PublicPollPath, Router, add_routes};
+use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

@@ -1,16 +1,8 @@
 //! Routes that identify voters through a real-name verification service and receive its results.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::voting::balloting::casting::official::{self, IdentifiedPerson};
-use yepiao_flows::{Context, Refusal};
-use yepiao_server::http::reply;
 use yepiao_server::outside::signature::SignedRequest;
-use yepiao_server::{
-    Answer, Body, Call, Code, PathParams, Public, PublicPollPath, Rfc3339, Router, add_routes,
-    to_rfc3339,
-};
-use zeroize::Zeroizing;
+use yepiao_server::prelude::*;
 
 use crate::voting::casting::sessions::{SessionBody, write_in_session};
 

@@ -1,18 +1,12 @@
 //! Requests for a slip or a paper ballot, which owners can track without signing in.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::roll::UnitAddress;
+use yepiao_flows::FieldError;
 use yepiao_flows::voting::balloting::casting::request_states;
 use yepiao_flows::voting::balloting::casting::requests::{self, RequestDetails, Way};
-use yepiao_flows::{FieldError, Refusal};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::requests::OwnRequest;
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{
-    Answer, Body, Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes,
-};
-use zeroize::Zeroizing;
 
 /// A request for a slip or a paper ballot. Identify the household with either `unit` or `session`.
 #[derive(Deserialize, ToSchema)]

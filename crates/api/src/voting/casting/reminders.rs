@@ -1,15 +1,8 @@
 //! Reminders by SMS (催票).
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::casting::reminders;
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::prelude::*;
 
 use crate::voting::casting::sessions::SessionBody;
 

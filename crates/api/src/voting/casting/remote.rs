@@ -1,15 +1,10 @@
 //! Voting for owners who live elsewhere. They exchange the serial that they got by SMS for their
 //! credential. The page is the same for all polls, because the serial identifies the poll.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
-use yepiao_flows::Context;
 use yepiao_flows::voting::balloting::casting::remote::{self, ReleaseInput};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::sms::SmsUnavailable;
-use yepiao_server::{Answer, Body, Call, Public, Result, Router, add_routes};
-use zeroize::Zeroizing;
 
 use crate::voting::casting::sessions::CodeSent;
 

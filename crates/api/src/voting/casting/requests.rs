@@ -1,20 +1,11 @@
 //! Requests for a paper ballot or a new slip.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::roll::UnitAddress;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::casting::callbacks::{self, Callback};
 use yepiao_flows::voting::balloting::casting::requests::{self, RequestKind, Way};
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::identity_checks::LiveMethod;
-use yepiao_server::{
-    Access, Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, Public, PublicPollPath, Router,
-    StaffCall, add_routes,
-};
-use yepiao_store::ids::{PollId, VoterRequestId};
-use zeroize::Zeroizing;
 
 /// Path parameters of a voter's request.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -2,31 +2,23 @@
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
 use yepiao_election::rules::{Identification, Revote};
-use yepiao_flows::Context;
 use yepiao_flows::owners::codes::SentCode;
 use yepiao_flows::voting::balloting::casting::session::{
     self, IdentifiedVoter, PossessionProofInput,
 };
 use yepiao_flows::voting::balloting::casting::{self, CastingPoll, advance_check, factor};
+use yepiao_server::HandlerError;
 use yepiao_server::http::problem::{Code, Problem, refusal_code};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::views::shares::OwnShare;
 use yepiao_server::views::sms::SmsUnavailable;
-use yepiao_server::{
-    Answer, Body, Call, HandlerError, PathParams, Public, PublicPollPath, Result, Rfc3339, Router,
-    add_routes, to_rfc3339,
-};
 use yepiao_store::TimeDelta;
-use yepiao_store::ids::PollId;
-use zeroize::Zeroizing;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

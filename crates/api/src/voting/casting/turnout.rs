@@ -1,22 +1,15 @@
 //! Turnout by number of people and by area. Choices are never shown.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::staff;
 use yepiao_flows::voting::balloting::casting::estimate::{self, Coverage};
 use yepiao_flows::voting::balloting::casting::turnout::{self, Turnout};
 use yepiao_flows::voting::convening::{log, polls};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
-use yepiao_server::{
-    Access, Answer, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath, Router,
-    StaffCall, add_routes,
-};
 
 use crate::list::{Column, ListRow, Order, accepts_workbook, send_workbook};
 

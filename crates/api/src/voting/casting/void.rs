@@ -1,13 +1,8 @@
 //! Voiding a ballot by a decision of the chair.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::casting::void;
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
-use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
-use yepiao_store::ids::PollId;
+use yepiao_server::prelude::*;
 
 /// Path parameters of a voter.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

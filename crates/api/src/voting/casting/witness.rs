@@ -1,15 +1,11 @@
 //! The routes through which a teller or canvasser confirms a voter's identity.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::balloting::casting::witness;
-use yepiao_server::http::reply;
+use yepiao_server::HandlerError;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Answer, Body, HandlerError, PathParams, PollPath, Router, StaffCall, add_routes,
-};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

@@ -2,12 +2,8 @@
 
 use actix_web::HttpResponse;
 use actix_web::http::header;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::results::counting::{self, full_record};
-use yepiao_server::{
-    Access, Answer, Call, PathParams, PollPath, Public, PublicPollPath, QueryParams, Router,
-    StaffCall, add_routes,
-};
+use yepiao_server::prelude::*;
 
 use crate::voting::counting::VersionQuery;
 

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::certificate::public::PublicDecision;
 use yepiao_election::certificate::{Candidate, Decision};
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
-use yepiao_flows::{Error, ResultExt as _};
+use yepiao_flows::ResultExt as _;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::ScopePart;
 
 /// A number of people and their area in 0.01 m².

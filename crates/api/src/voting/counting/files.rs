@@ -6,10 +6,7 @@ use actix_web::web;
 use yepiao_flows::voting::results::counting::{RecordStage, Version};
 use yepiao_server::background::counting::{FileKind, get_or_build_record, readers};
 use yepiao_server::http::download::Download;
-use yepiao_server::{
-    Answer, Call, Code, PathParams, Public, PublicPollPath, QueryParams, Router, add_routes,
-};
-use yepiao_store::ids::PollId;
+use yepiao_server::prelude::*;
 
 use crate::voting::counting::VersionQuery;
 

@@ -1,11 +1,8 @@
 //! Downloads of the full record, for staff and trustees.
 
-use yepiao_flows::Permission;
 use yepiao_flows::voting::results::counting::{Version, full_record};
 use yepiao_server::background::counting::FileKind;
-use yepiao_server::{
-    Access, Answer, Call, PathParams, PollPath, Public, QueryParams, Router, StaffCall, add_routes,
-};
+use yepiao_server::prelude::*;
 
 use crate::voting::counting::VersionQuery;
 use crate::voting::counting::files::{Sharing, send_file};

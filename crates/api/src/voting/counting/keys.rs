@@ -1,12 +1,10 @@
 //! The key that verifies a poll's signed result, in the format that JWT libraries read.
 
 use yepiao_election::jws::key_id;
-use yepiao_flows::Error;
 use yepiao_flows::voting::balloting::opening;
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::state::cast_token::{Jwk, JwkSet};
-use yepiao_server::{Call, PathParams, PendingAnswer, Public, PublicPollPath, Router, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "counting", {

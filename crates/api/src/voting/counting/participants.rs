@@ -1,16 +1,8 @@
 //! The list of participants (参加名单). It is available until the result is final.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Error;
 use yepiao_flows::voting::balloting::casting::participants;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
-use yepiao_server::{
-    Call, Page, PathParams, PendingAnswer, Public, PublicPollPath, QueryParams, Rfc3339, Router,
-    add_routes, to_rfc3339,
-};
-use yepiao_store::ids::PollId;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "counting", {

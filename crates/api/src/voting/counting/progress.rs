@@ -1,15 +1,9 @@
 //! Progress of a count.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::voting::results::counting::{self, Progress, TrusteeProgress};
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Call, PathParams, PendingAnswer, Public, PublicPollPath, Rfc3339, Router, add_routes,
-    to_rfc3339,
-};
+use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "counting", {

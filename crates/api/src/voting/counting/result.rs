@@ -1,8 +1,6 @@
 //! The result (计票结果). All its vote totals come from the signed certificate, so the page cannot
 //! differ from the certificate.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::caveat::Caveat;
 use yepiao_assembly::course::Phase;
 use yepiao_election::certificate::public::AreaCheck;
@@ -15,18 +13,12 @@ use yepiao_flows::voting::results::counting::{self, CertifiedResult};
 use yepiao_flows::voting::results::disclosure::{self, caveats, second_tally};
 use yepiao_flows::voting::results::rulings::{self, Awaited};
 use yepiao_flows::voting::results::{basis, exact_figures, headline, ties};
-use yepiao_flows::{Context, Permission};
 use yepiao_server::background::counting::rewrite_record;
 use yepiao_server::http::problem::Problem;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::disclosure::{ResultDisclosure, ResultSecondTally};
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rulings::ResultRuling;
-use yepiao_server::{
-    Access, Answer, Call, PathParams, PollPath, Public, PublicPollPath, QueryParams, Result,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
-use yepiao_store::ids::PollId;
 
 use crate::voting::counting::VersionQuery;
 use crate::voting::counting::certified::{Certificate, RankedCandidate};

@@ -1,18 +1,11 @@
 //! A poll's time stamps (时间戳). They are stored separately so that the record does not change.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_election::stamp::Stamp;
+use yepiao_flows::ResultExt as _;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::convening::time_stamps;
-use yepiao_flows::{Context, Error, ResultExt as _};
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Answer, Call, PathParams, PendingAnswer, Public, PublicPollPath, Rfc3339, Router, add_routes,
-    to_rfc3339,
-};
+use yepiao_server::prelude::*;
 use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::time_stamp::StampedKind;
 
 pub(super) fn routes(router: &mut Router) {

@@ -3,13 +3,9 @@
 //! Trustees check the full record first. They authenticate with the link from the key ceremony,
 //! whose secret is sent in the request body and never in a path.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::voting::results::counting::{self, TrusteeCountView};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
-use yepiao_server::{Answer, Call, Public, Router, add_routes};
-use zeroize::Zeroizing;
+use yepiao_server::prelude::*;
 
 use crate::voting::counting::progress::CountProgress;
 

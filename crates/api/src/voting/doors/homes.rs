@@ -3,11 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::casting::insight::Insight;
 use yepiao_flows::voting::balloting::doors::homes::{
     self, Home, HomeReader, HomeState, Mark, NextAction,
@@ -16,15 +13,10 @@ use yepiao_flows::voting::balloting::doors::ticks::TickStage;
 use yepiao_flows::voting::balloting::doors::{flats, photos};
 use yepiao_flows::voting::balloting::opening::deliveries::{self, DeliveryMethod, Filter};
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
-use yepiao_server::{
-    Access, Answer, Body, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router,
-    StaffCall, add_routes, parse_cursor_key, to_rfc3339,
-};
-use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::visit::PhotoRule;
-use zeroize::Zeroizing;
 
 use crate::list::{
     Column, ListPage, ListQuery, ListRow, Order, accepts_workbook, pad_for_sorting, send_list,

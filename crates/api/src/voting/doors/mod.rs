@@ -6,17 +6,11 @@ mod ticks;
 mod views;
 mod visits;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::doors::photos;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::reports::notices;
-use yepiao_server::http::reply;
 use yepiao_server::outside::gateway::host;
-use yepiao_server::{
-    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
+use yepiao_server::prelude::*;
 use yepiao_store::voting::visit::PhotoRule;
 
 /// The rule that says which deliveries need a photo.

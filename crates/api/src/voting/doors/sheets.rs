@@ -1,20 +1,15 @@
 //! Printable lists of households.
 
-use serde::Deserialize;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
 use yepiao_flows::voting::balloting::doors::homes::{self, HomeReader, HomeState};
 use yepiao_flows::voting::balloting::doors::register;
 use yepiao_flows::voting::balloting::opening::deliveries::Filter;
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print;
 use yepiao_server::render::print::doors::HomeList;
 use yepiao_server::render::print::frame::Frame;
-use yepiao_server::{
-    Access, Answer, PathParams, PollPath, QueryParams, Router, StaffCall, add_routes,
-};
 
 use crate::voting::doors::homes::HomesQuery;
 

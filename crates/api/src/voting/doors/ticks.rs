@@ -1,17 +1,11 @@
 //! The ticks from the lists at the ballot boxes (票箱打勾名单).
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::doors::flats;
 use yepiao_flows::voting::balloting::doors::ticks::{self, TickEntry, TickStage};
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print;
 use yepiao_server::render::print::frame::Frame;
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
 
 use crate::voting::doors::views::FlatView;
 

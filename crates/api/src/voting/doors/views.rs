@@ -1,7 +1,5 @@
 //! API views of households and visits.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_flows::voting::balloting::casting::request_states::RequestState;
 use yepiao_flows::voting::balloting::casting::requests::{RequestKind, Way};
 use yepiao_flows::voting::balloting::doors;
@@ -11,9 +9,9 @@ use yepiao_flows::voting::balloting::doors::homes::{
 };
 use yepiao_flows::voting::balloting::doors::visits::Outcome;
 use yepiao_flows::voting::balloting::opening::deliveries::State as SlipState;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{Rfc3339, to_rfc3339};
 use yepiao_store::TextEnum as _;
 use yepiao_store::owners::claim::RejectionReason;
 

@@ -3,21 +3,15 @@
 use actix_web::HttpResponse;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use serde::Deserialize;
-use utoipa::ToSchema;
+use yepiao_flows::FieldError;
 use yepiao_flows::base::files;
 use yepiao_flows::voting::balloting::doors::homes::HomeReader;
 use yepiao_flows::voting::balloting::doors::photos;
 use yepiao_flows::voting::balloting::doors::visits::{self, Recipient, VisitReport};
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
-use yepiao_server::{
-    Access, Answer, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::{PollId, SlipId, VisitId};
 use yepiao_store::voting::visit::Outcome;
 
 use crate::voting::doors::views::HomeView;

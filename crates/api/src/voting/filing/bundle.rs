@@ -21,11 +21,11 @@ use yepiao_flows::voting::convening::{annexes, documents, shares};
 use yepiao_flows::voting::reports::notices::{self, Audience};
 use yepiao_flows::voting::reports::{filing, folders};
 use yepiao_flows::voting::results::{counting, exact_figures, paper_count};
-use yepiao_flows::{Context, Error, InternalError, Permission, write_error};
+use yepiao_flows::{InternalError, write_error};
 use yepiao_server::background::counting::{
     CachedFile, FileBody, FileKind, get_or_build_record, rewrite_record,
 };
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::render::print::notice_data::{render_notice, render_share_sheet};
 use yepiao_server::render::print::pictures::{self, PictureSize};
@@ -33,7 +33,6 @@ use yepiao_server::render::print::report::Report;
 use yepiao_server::render::print::{self, Document, annex_list, ballots};
 use yepiao_server::state::service::Service;
 use yepiao_server::state::transaction;
-use yepiao_server::{Access, Answer, PathParams, PollPath, Result, Router, StaffCall, add_routes};
 use yepiao_store::{TimeDelta, Timestamp};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};

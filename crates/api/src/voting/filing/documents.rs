@@ -3,21 +3,14 @@
 use std::collections::HashSet;
 
 use actix_web::web::{Bytes, Payload};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::convening::{chronology, documents, polls};
 use yepiao_flows::voting::reports::filing::Revisions;
 use yepiao_flows::voting::reports::folders::{self, Operation};
-use yepiao_flows::{Error, Permission};
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Answer, Callers, NO_BODY, PathParams, PendingAnswer, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
-};
+use yepiao_server::Callers;
+use yepiao_server::prelude::*;
 use yepiao_store::base::file::{File, StoredMediaType};
-use yepiao_store::ids::{FileId, PollId};
 
 pub(super) fn routes(router: &mut Router) {
     // The flow checks the permission that each folder needs.

@@ -6,9 +6,8 @@ mod sheets;
 
 use std::collections::HashSet;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::filing::holds;
+use yepiao_flows::FieldError;
 use yepiao_flows::voting::convening::documents::{list_all, list_folders_of};
 use yepiao_flows::voting::convening::memos::Memo;
 use yepiao_flows::voting::convening::{chronology, polls};
@@ -17,15 +16,9 @@ use yepiao_flows::voting::reports::filing::{
     self, ChecklistItem, OfficeEvent, OfficeExchange, Revisions,
 };
 use yepiao_flows::voting::reports::folders::list as list_documents;
-use yepiao_flows::{FieldError, Permission, Refusal};
-use yepiao_server::http::reply;
-use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
-use yepiao_server::{
-    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
-    add_routes,
-};
+use yepiao_server::prelude::*;
+use yepiao_server::state::clock::parse_time_field;
 use yepiao_store::Timestamp;
-use yepiao_store::ids::{MemoId, PollId};
 
 /// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
 /// checks that were added in later releases are reported in `warnings` instead.

@@ -1,22 +1,17 @@
 //! Listing and revoking a community's identity checks.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::masked_name;
 use yepiao_enums::TextEnum as _;
-use yepiao_flows::Permission;
 use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
 use yepiao_flows::voting::balloting::casting::ballot_access;
 use yepiao_flows::voting::balloting::enrolments::review;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::identity_checks::AdvanceCheck;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{Access, Body, PendingAnswer, QueryParams, Router, StaffCall, add_routes};
 use yepiao_store::Timestamp;
-use yepiao_store::ids::IdentityCheckId;
 use yepiao_store::owners::identity_check;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};

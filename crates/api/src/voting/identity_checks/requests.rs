@@ -1,22 +1,15 @@
 //! Routes through which an owner requests a live identity check.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use yepiao_flows::FieldError;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks::requests;
 use yepiao_flows::owners::remembered;
 use yepiao_flows::owners::rolls::unknown;
 use yepiao_flows::voting::balloting::check_offer;
-use yepiao_flows::{FieldError, Refusal};
-use yepiao_server::http::reply;
 use yepiao_server::http::visitor_cookie::VisitorCookie;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::PollContact;
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
-    add_routes, to_rfc3339,
-};
-use zeroize::Zeroizing;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

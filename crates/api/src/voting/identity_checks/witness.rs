@@ -1,18 +1,14 @@
 //! The routes through which a witness checks an owner in advance.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::channels::approval::Method;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::balloting::casting::advance_check::{self, Applicant, Step};
 use yepiao_flows::voting::balloting::casting::ballot_access;
 use yepiao_flows::voting::balloting::check_offer;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::identity_checks::LiveMethod;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{Access, Body, PendingAnswer, Router, StaffCall, add_routes};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "voting", {

@@ -1,23 +1,16 @@
 //! The list of candidates: proposal, order and publication.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::nomination::order::Doubt;
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::strike::StrikeCause;
 use yepiao_enums::enum_schemas;
+use yepiao_flows::FieldError;
 use yepiao_flows::voting::convening::nominations::order::{self, CandidateDraw, ListedCandidate};
 use yepiao_flows::voting::convening::nominations::{self, OrderMethod};
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{Error, FieldError, Permission, Refusal};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Poll, WarningView, poll_reply};
 use yepiao_server::views::{NewLot, NewSeed};
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
-    to_rfc3339,
-};
-use yepiao_store::ids::PollId;
 
 /// Why sorting names by stroke count (姓氏笔画) does not give a definite order.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,20 +1,12 @@
 //! Nominations that were submitted on paper and are recorded by staff.
 
 use actix_web::web::Payload;
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_assembly::nomination::Origin;
-use yepiao_flows::Permission;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::voting::convening::nominations::{self, PaperNomination};
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
-    add_routes,
-};
-use zeroize::Zeroizing;
 
 use crate::voting::nominations::form::{DraftNominationForm, NominationForm};
 use crate::voting::nominations::{CreatedNomination, NominationPath, nomination_reply};

@@ -10,15 +10,10 @@ mod review;
 mod rulings;
 mod unchecked;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::nominations::{self, StoredNomination};
-use yepiao_server::http::reply;
-use yepiao_server::{Result, Rfc3339, Router, to_rfc3339};
-use yepiao_store::ids::{NominationId, PollId};
+use yepiao_server::prelude::*;
 use yepiao_store::voting::nomination::{Nomination as Row, NominationStatus, OriginKind};
-use zeroize::Zeroizing;
 
 pub(crate) fn routes(router: &mut Router) {
     nominee::routes(router);

@@ -2,8 +2,6 @@
 //! roll until the nominee has entered a code that was sent to the phone number on the roll.
 
 use actix_web::web::Payload;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_flows::accounts::idempotency::Reply;
@@ -12,15 +10,10 @@ use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::codes::SentCode;
 use yepiao_flows::voting::convening::nominations::{self, StoredNomination};
 use yepiao_flows::voting::convening::polls::Poll;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Unit;
 use yepiao_server::views::sms::SmsUnavailable;
-use yepiao_server::{
-    Answer, Body, Call, PathParams, Public, PublicPollPath, Result, Rfc3339, Router, add_routes,
-    to_rfc3339,
-};
 use yepiao_store::voting::nomination::NominationStatus;
-use zeroize::Zeroizing;
 
 use crate::voting::nominations::CreatedNomination;
 use crate::voting::nominations::form::{NominationForm, SubmittedForm, rejection_reasons};

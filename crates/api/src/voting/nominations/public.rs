@@ -1,17 +1,10 @@
 //! The published candidates.
 
 use actix_web::http::header;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::voting::convening::nominations::{self, order};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Candidate, WarningView, candidate_view};
-use yepiao_server::{
-    Answer, Call, PathParams, PendingAnswer, Public, PublicPollPath, Rfc3339, Router, add_routes,
-    to_rfc3339,
-};
 use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::candidate_order::OrderRule;
 use yepiao_store::voting::nomination::NominationStatus;
 

@@ -1,7 +1,5 @@
 //! Review of nominations (资格审查). Each access to personal data is logged.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::nomination::review::{Reason, Review, Verdict};
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::search::Search;
@@ -10,18 +8,11 @@ use yepiao_flows::accounts::audit::Action;
 use yepiao_flows::owners::claims::Approval;
 use yepiao_flows::voting::convening::nominations::{self, Content, ReviewInput};
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{Context, Error, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339,
-    Router, StaffCall, add_routes, to_rfc3339,
-};
 use yepiao_store::Timestamp;
 use yepiao_store::accounts::membership::Role;
-use yepiao_store::ids::{FileId, NominationId, PollId};
 use yepiao_store::voting::nomination::Nomination as Row;
-use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list_as};
 use crate::voting::nominations::form::SubmittedForm;

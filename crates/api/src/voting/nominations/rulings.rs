@@ -1,14 +1,10 @@
 //! The chair's rulings on nominees who have died or no longer match the roll.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_election::roll::UnitAddress;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::convening::nominations::{self, RemovalCause};
 use yepiao_flows::voting::convening::polls;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Unit;
-use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
-use zeroize::Zeroizing;
 
 use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
 

@@ -6,25 +6,17 @@ mod postings;
 mod public;
 mod views;
 
-use serde::Deserialize;
-use utoipa::ToSchema;
 use views::{DateRange, Notice, NoticeListItem};
 use yepiao_assembly::notice::{Kind, PartText, Window};
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::convening::{notice_records, polls};
 use yepiao_flows::voting::reports::notices::{self, Audience};
-use yepiao_flows::{Context, Permission};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
 use yepiao_server::outside::gateway::host;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::notice_data;
 use yepiao_server::views::NoticePart;
-use yepiao_server::{
-    Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result,
-    Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::{NoticeId, PollId};
 
 /// Path parameters of a notice.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

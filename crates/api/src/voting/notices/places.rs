@@ -1,11 +1,8 @@
 //! Routes that change where a frozen notice has to be posted.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::convening::{notice_records, polls};
 use yepiao_flows::voting::reports::notices;
-use yepiao_server::{Access, Body, PathParams, PendingAnswer, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 
 use crate::voting::notices::views::Notice;
 use crate::voting::notices::{NoticePath, notice_reply};

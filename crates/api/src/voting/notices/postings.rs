@@ -3,20 +3,14 @@
 use actix_web::HttpResponse;
 use actix_web::http::header;
 use actix_web::web::{Bytes, Payload};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::notice::posting::Seen;
+use yepiao_flows::FieldError;
 use yepiao_flows::base::files;
 use yepiao_flows::voting::convening::{notice_records, polls};
 use yepiao_flows::voting::reports::notices;
-use yepiao_flows::{FieldError, Permission, Refusal};
-use yepiao_server::http::reply;
-use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
-use yepiao_server::{
-    Access, Answer, HandlerError, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Rfc3339,
-    Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::{NoticeId, PollId, PostingId};
+use yepiao_server::HandlerError;
+use yepiao_server::prelude::*;
+use yepiao_server::state::clock::parse_time_field;
 use yepiao_store::voting::notice as rows;
 
 use crate::voting::notices::NoticePath;

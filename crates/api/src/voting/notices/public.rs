@@ -4,16 +4,12 @@
 
 use actix_web::HttpResponse;
 use actix_web::http::header;
-use serde::Deserialize;
 use yepiao_flows::voting::convening::notice_records::Notice;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::reports::notices::{self, Audience};
-use yepiao_server::http::reply;
+use yepiao_server::HandlerError;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::notice_data;
-use yepiao_server::{
-    Answer, Call, HandlerError, Page, PageQuery, PathParams, PendingAnswer, Public, PublicPollPath,
-    QueryParams, Router, add_routes,
-};
 
 use crate::voting::notices::SheetQuery;
 use crate::voting::notices::views::{NoticeListItem, PublicNotice};

@@ -1,17 +1,15 @@
 //! The JSON representations of notices.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::notice;
 use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::notice::posting::PostingSummary;
 use yepiao_assembly::relay::Enterer;
+use yepiao_flows::InvalidField;
 use yepiao_flows::voting::convening::notice_records::{self, meaning};
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::reports::notices;
-use yepiao_flows::{Context, InvalidField};
+use yepiao_server::prelude::*;
 use yepiao_server::views::{NoticePart, to_notice_parts};
-use yepiao_server::{Result, Rfc3339, to_rfc3339};
 use yepiao_store::Timestamp;
 
 /// A range of days in local time, including the first and the last day.

@@ -1,21 +1,14 @@
 //! Routes that track the delivery of slips (送达).
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::doors::visits;
 use yepiao_flows::voting::balloting::opening::deliveries::{
     self, CorrectionReason, DeliveryMethod, DeliveryReport,
 };
 use yepiao_flows::voting::balloting::opening::to_address;
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
-use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_server::prelude::*;
+use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::{AccountId, DeliveryId, PollId};
 
 /// A delivery to be recorded.
 #[derive(Deserialize, ToSchema)]

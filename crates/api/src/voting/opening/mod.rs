@@ -11,22 +11,14 @@ mod voters;
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::voting::balloting::opening::{self, schedule};
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::guidance::timeline;
-use yepiao_flows::{Context, Error, Permission};
 use yepiao_server::background::counting::readers;
 use yepiao_server::http::body::deserialize_nullable;
-use yepiao_server::http::reply;
-use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
-use yepiao_server::{
-    Access, Answer, Body, Call, PathParams, PendingAnswer, PollPath, Public, Result, Rfc3339,
-    Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::PollId;
+use yepiao_server::prelude::*;
+use yepiao_server::state::clock::parse_time_field;
 use yepiao_store::voting::opening::Opening as Row;
 use yepiao_store::voting::timer::TimerAction;
 

@@ -1,16 +1,10 @@
 //! What a poll's staff confirm about each other.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::results::staffing::{self, StaffQuestionKind};
-use yepiao_flows::{CommunityAccess, Context, Permission};
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
-    to_rfc3339,
-};
+use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {

@@ -1,20 +1,12 @@
 //! The three people who run a poll.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::accounts::invite::InvitationLink;
 use yepiao_flows::voting::balloting::team::{
     self, Colleague, KeyHolders, Member, MemberState, Person, TeamInput,
 };
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{Error, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::state::service::Service;
-use yepiao_server::{
-    Access, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
-};
-use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::team::Side;
 
 use super::trustees::{TrusteeLink, to_trustee_link};

@@ -1,13 +1,9 @@
 //! Routes through which trustees follow the key ceremony and submit their messages. The link's
 //! secret is sent in the request body, never in a path.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::voting::balloting::opening::trustees::{self, TrusteeCeremony};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
-use yepiao_server::{Answer, Call, Public, Router, add_routes};
-use zeroize::Zeroizing;
+use yepiao_server::prelude::*;
 
 use crate::voting::opening::trustees::TrusteeTable;
 

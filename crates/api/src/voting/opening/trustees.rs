@@ -1,18 +1,10 @@
 //! Trustees (钥匙保管人): their appointment, and the public state of the key ceremony.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
 use yepiao_flows::voting::balloting::opening::trustees::{self, CeremonyState, Link};
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{Error, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::state::service::Service;
-use yepiao_server::{
-    Access, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Public, PublicPollPath,
-    Result, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::PollId;
 
 /// The trustees to appoint for a poll.
 #[derive(Deserialize, ToSchema)]

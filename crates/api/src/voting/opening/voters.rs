@@ -4,8 +4,6 @@
 use std::sync::Arc;
 
 use actix_web::web::Payload;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_election::participants::registrar::Points;
 use yepiao_flows::accounts::idempotency::Reply;
@@ -13,13 +11,9 @@ use yepiao_flows::voting::balloting::opening::voters::{
     self, CredentialSource, FrozenVoters, PreparedVoterList,
 };
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{Error, Permission, Refusal};
+use yepiao_server::HandlerError;
 use yepiao_server::http::problem::Problem;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Answer, Body, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result,
-    Rfc3339, Router, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::prelude::*;
 
 /// Maximum size of `points.json`: 16 MiB, enough for 100,000 voters.
 const MAX_POINTS_FILE_BYTES: usize = 16 << 20;

@@ -1,21 +1,14 @@
 //! The sealing (封箱) and opening (开箱) of ballot boxes.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::paper::balance::{self, BoxBalance, BoxState};
 use yepiao_flows::voting::balloting::paper::box_corrections::{self, Piles};
 use yepiao_flows::voting::balloting::paper::{boxes, closing, doubles, seals};
 use yepiao_flows::voting::convening::documents;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::reports::folders;
-use yepiao_server::http::reply;
-use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::AccountId;
+use yepiao_server::prelude::*;
+use yepiao_server::state::clock::parse_time_field;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "papers", {

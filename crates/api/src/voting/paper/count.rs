@@ -5,27 +5,22 @@ use std::collections::BTreeMap;
 use actix_web::HttpResponse;
 use actix_web::http::header;
 use actix_web::web::{Bytes, Payload};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
 use yepiao_election::record::Edition;
 use yepiao_election::weight::Weight;
+use yepiao_flows::CommunityAccess;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::balloting::paper;
 use yepiao_flows::voting::convening::polls::{self, Poll};
 use yepiao_flows::voting::results::paper_count::{self, CountMethod, CountStep, counters, drafts};
 use yepiao_flows::voting::results::{counting, exact_figures};
-use yepiao_flows::{CommunityAccess, Context, Permission};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::count_sheet::html;
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::views::rulings::RulingObstacle;
-use yepiao_server::{
-    Access, Answer, Callers, HandlerError, PathParams, PendingAnswer, PollPath, Result, Rfc3339,
-    Router, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::{Callers, HandlerError};
 use yepiao_store::Timestamp;
 
 /// The state of a poll's paper ballots.

@@ -1,22 +1,15 @@
 //! Printing paper ballots.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::balloting::doors::flats::FurtherFlats;
 use yepiao_flows::voting::balloting::paper;
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::ballots::{
     CoverDetails, Header, count_pages, html, html_with_lists,
 };
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::views::voters::VoterQuery;
-use yepiao_server::{
-    Access, Answer, Body, Code, PathParams, PendingAnswer, PollPath, QueryParams, Router,
-    StaffCall, add_routes,
-};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "papers", {

@@ -1,16 +1,8 @@
 //! Recording the hand-out of paper ballots by stairwell.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::paper::hand_out_lists::{self, Addressee};
 use yepiao_flows::voting::convening::{documents, polls};
-use yepiao_server::http::reply;
-use yepiao_server::state::clock::to_rfc3339;
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router, StaffCall,
-    add_routes,
-};
+use yepiao_server::prelude::*;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "papers", {

@@ -8,26 +8,21 @@ mod hand_outs;
 mod review;
 mod words;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use words::Instruction;
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::serial::Serial;
+use yepiao_flows::FieldError;
 use yepiao_flows::voting::balloting::paper::{
     self, EnvelopeVerdict, IssuedPaper, PaperRequest, PaperSummary, ReceivedPaper, Recipients,
     Verdict,
 };
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{FieldError, Permission, Refusal};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rolls::Address;
 use yepiao_server::views::voters::PaperListItem;
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, QueryParams, Router, StaffCall, add_routes,
-};
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 
 use crate::list::{

@@ -1,20 +1,12 @@
 //! Reviewing rejected and disputed envelopes, and several envelopes from one voter.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::voting::balloting::paper::disputes::{self, Dispute, Stage};
 use yepiao_flows::voting::balloting::paper::doubles::{self, Double};
 use yepiao_flows::voting::balloting::paper::rejections::{self, Rejection, Standing};
 use yepiao_flows::voting::balloting::paper::{EnvelopeVerdict, pending};
 use yepiao_flows::voting::convening::polls::{self, Poll};
-use yepiao_flows::{Context, Error, Permission};
-use yepiao_server::http::reply;
-use yepiao_server::state::clock::to_rfc3339;
+use yepiao_server::prelude::*;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Rfc3339, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 
 use super::{PaperSerialBody, ReceivedPaperView};

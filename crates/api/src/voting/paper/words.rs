@@ -1,10 +1,9 @@
 //! Short instructions that tell a teller what to do with a returned paper ballot.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_election::language::Text;
 use yepiao_flows::voting::balloting::paper::{ReceivedPaper, Verdict};
+use yepiao_server::prelude::*;
 use yepiao_store::voting::paper::InvalidReason;
 
 /// Short table labels for the reasons why a returned paper ballot is invalid.

@@ -2,10 +2,8 @@
 
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::convening::polls;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Poll, PollContact, poll_reply};
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
 
 use crate::voting::polls::lock_for_update;
 

@@ -16,8 +16,6 @@ mod steps;
 mod tie_lot;
 mod timeline;
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::ballot_kind::BallotKind;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -26,19 +24,14 @@ use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaMatter, ChoiceItem};
 use yepiao_flows::accounts::access::CommunityAccess;
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{Context, Permission};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::{Annex, NewOffer, ScopePart, convert_all};
 use yepiao_server::views::meaning::ItemMeaning;
 use yepiao_server::views::polls::{ElectionScope, Poll, poll_reply};
-use yepiao_server::{
-    Access, Code, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams,
-    Result, Router, StaffCall, add_routes, parse_cursor_key,
-};
 use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::NamedListId;
 
 /// A poll's texts and questions.
 #[derive(Deserialize, ToSchema)]

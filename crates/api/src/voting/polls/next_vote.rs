@@ -1,19 +1,13 @@
 //! Creating a poll with the settings of an earlier one.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::convener::Convener;
 use yepiao_flows::accounts::access::{self, CommunityAccess};
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::next_vote;
-use yepiao_flows::{Context, Permission};
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Poll, PollContact, poll_reply};
-use yepiao_server::{
-    Access, PathParams, PendingAnswer, PollPath, Result, Router, StaffCall, add_routes,
-};
 
 use crate::voting::polls::PollBody;
 use crate::voting::polls::rules::CommunityRules;

@@ -1,7 +1,5 @@
 //! Objections (异议), which anybody can submit and the preparatory group answers.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::search::Search;
 use yepiao_election::channels::line::Channel;
@@ -16,20 +14,13 @@ use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::exact_figures;
 use yepiao_flows::voting::results::objections::{self, ObjectionInput};
 use yepiao_flows::voting::results::rulings::{self, Awaited};
-use yepiao_flows::{Context, Error, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
 use yepiao_server::render::workbook::Cell;
 use yepiao_server::state::limits::Submission;
 use yepiao_server::views::rolls::{Address, RollVoter, Unit};
-use yepiao_server::{
-    Access, Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath,
-    Public, PublicPollPath, QueryParams, Rfc3339, Router, StaffCall, add_routes, parse_cursor_key,
-    to_rfc3339,
-};
 use yepiao_store::TextEnum;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::objection::{Objection, ObjectionDecision, ObjectionTopic};
-use zeroize::Zeroizing;
 
 use crate::list::{
     Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list,

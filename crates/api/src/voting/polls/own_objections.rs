@@ -1,17 +1,10 @@
 //! Routes through which owners read, add to and withdraw their own objections.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Error;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::owners::pass;
 use yepiao_flows::voting::results::own_objections;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::own_statements::{NewAddition, OwnObjectionView};
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Router, add_routes,
-};
-use yepiao_store::ids::PollId;
 
 /// Path parameters of an objection to a public poll.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -1,8 +1,6 @@
 //! A dry run of a poll's step, including the notice that would be posted afterwards. Before staff
 //! take an irreversible step, they can see exactly what owners will read.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::relay::Enterer;
@@ -11,17 +9,12 @@ use yepiao_flows::voting::convening::polls::{self, Meeting};
 use yepiao_flows::voting::guidance::review::{self, ReviewOptions};
 use yepiao_flows::voting::reports::notices;
 use yepiao_flows::voting::results::{counting, disclosure};
-use yepiao_flows::{Error, Permission};
-use yepiao_server::http::reply;
 use yepiao_server::outside::gateway::host;
+use yepiao_server::prelude::*;
 use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::disclosure::ResultDisclosure;
 use yepiao_server::views::plan::{PlanStage, StepWarning};
 use yepiao_server::views::{NoticePart, to_notice_parts};
-use yepiao_server::{
-    Access, Body, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::RollId;
 
 use crate::voting::polls::lock_for_update;
 use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};

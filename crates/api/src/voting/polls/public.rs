@@ -1,7 +1,5 @@
 //! Public routes for polls. They need no account, and do not reveal who is on the roll.
 
-use serde::Serialize;
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
 use yepiao_flows::upkeep::retention;
@@ -10,15 +8,12 @@ use yepiao_flows::voting::balloting::opening::voters;
 use yepiao_flows::voting::balloting::{check_offer, late_owners};
 use yepiao_flows::voting::convening::{log, polls};
 use yepiao_flows::voting::results::repeat;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::PublicPoll;
 use yepiao_server::views::rolls::{
     OfficialTotals, RollChange, RollVoter, VotersFilter, VotersQuery, Weights,
 };
-use yepiao_server::{
-    Call, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, Public, PublicPollPath,
-    QueryParams, Rfc3339, Router, SearchQuery, add_routes, parse_cursor_key, to_rfc3339,
-};
+use yepiao_server::{SearchQuery, parse_cursor_key};
 use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::voting::poll;

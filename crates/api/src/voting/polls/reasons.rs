@@ -1,10 +1,9 @@
 //! The chair's reasons for shortening legally required waiting periods.
 
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_assembly::course::LegalPeriod;
 use yepiao_assembly::pasted::clean_text;
 use yepiao_flows::voting::convening::polls::WaiverReasons;
+use yepiao_server::prelude::*;
 
 /// A reason for each legally required period that is shortened. All reasons are published.
 #[derive(Default, Deserialize, ToSchema)]

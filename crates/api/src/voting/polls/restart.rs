@@ -1,13 +1,9 @@
 //! Creates a new poll from one that was cancelled, or has left questions undecided.
 
-use yepiao_flows::Permission;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::restart;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Poll, poll_reply};
-use yepiao_server::{
-    Access, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {

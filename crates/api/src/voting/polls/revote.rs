@@ -1,12 +1,9 @@
 //! Re-votes (再次表决) after a tie, and run-offs (第二轮表决) after an undecided choice.
 
-use yepiao_flows::Permission;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::ties;
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Poll, poll_reply};
-use yepiao_server::{
-    Access, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall, add_routes,
-};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {

@@ -1,8 +1,6 @@
 //! The rules of a poll with their sources, and the rules that a community has adopted.
 
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 use yepiao_assembly::pasted::clean_text;
 use yepiao_election::channels::approval::Method;
 use yepiao_election::rules::{Adjustment, Basis, Cited, RuleSet, cited, widen_rules};
@@ -10,14 +8,10 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::{communities, community_rules};
 use yepiao_flows::voting::balloting::check_offer;
 use yepiao_flows::voting::convening::polls;
-use yepiao_flows::{CommunityAccess, Context, OptionExt, Permission};
-use yepiao_server::http::reply;
+use yepiao_flows::{CommunityAccess, OptionExt};
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::{Poll, poll_reply};
-use yepiao_server::{
-    Access, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath, Result,
-    Router, StaffCall, add_routes,
-};
-use yepiao_store::ids::{CommunityId, Entity};
+use yepiao_store::ids::Entity;
 
 use crate::voting::polls::lock_for_update;
 

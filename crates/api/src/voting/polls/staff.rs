@@ -1,17 +1,9 @@
 //! Tellers and canvassers of one poll.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::convening::polls;
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339,
-    Router, StaffCall, add_routes, to_rfc3339,
-};
+use yepiao_server::prelude::*;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::poll_staff::Appointment;
 
 /// Path parameters of an account's role in a poll.

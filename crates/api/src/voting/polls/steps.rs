@@ -1,21 +1,15 @@
 //! State transitions of a poll. If a step is refused, the response says what is missing. Only the
 //! chair can override a legal period.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::course::Phase;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::balloting::opening::schedule;
 use yepiao_flows::voting::convening::polls::{self, Meeting, WaiverReasons};
 use yepiao_flows::voting::reports::filing;
 use yepiao_flows::voting::results::finality;
-use yepiao_server::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_server::parse_cursor_key;
+use yepiao_server::prelude::*;
+use yepiao_server::state::clock::parse_time_field;
 use yepiao_server::views::polls::{Poll, poll_reply};
-use yepiao_server::{
-    Access, Body, Code, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, Rfc3339,
-    Router, StaffCall, add_routes, parse_cursor_key,
-};
-use yepiao_store::ids::RollId;
 use yepiao_store::voting::poll_step::{Step, StepAction};
 
 use crate::voting::polls::lock_for_update;

@@ -1,16 +1,9 @@
 //! The random draw that breaks a tie (抽签).
 
-use serde::Serialize;
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::ties::{self, TieDrawState, TieResult};
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::{NewLot, NewSeed};
-use yepiao_server::{
-    Access, Body, Call, PathParams, PendingAnswer, PollPath, Public, PublicPollPath, Rfc3339,
-    Router, StaffCall, add_routes, to_rfc3339,
-};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {

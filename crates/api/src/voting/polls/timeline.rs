@@ -1,7 +1,5 @@
 //! A poll's timeline, with its current state, next step, blockers and deadlines.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::course::{LegalPeriod, Obstacle, Phase};
 use yepiao_flows::voting::convening::polls::{
     self, AnnouncementDay, CalendarPlan, Milestone, Poll,
@@ -9,17 +7,12 @@ use yepiao_flows::voting::convening::polls::{
 use yepiao_flows::voting::guidance::obligations::UpcomingStep;
 use yepiao_flows::voting::guidance::timeline::{self, Timeline};
 use yepiao_flows::voting::results::repeat::{self, Repeat};
-use yepiao_flows::{Permission, Refusal};
 use yepiao_server::http::problem_hints::find_hint;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::PeopleAndArea;
 use yepiao_server::views::estimate::TurnoutEstimate;
 use yepiao_server::views::plan::{PlanStage, StepWarning, describe_blocker};
 use yepiao_server::views::polls::BilingualText;
-use yepiao_server::{
-    Access, PathParams, PendingAnswer, PollPath, QueryParams, Rfc3339, Router, StaffCall,
-    add_routes, to_rfc3339,
-};
 use yepiao_store::Timestamp;
 use yepiao_store::voting::poll_step::StepAction;
 

@@ -3,18 +3,11 @@
 mod views;
 
 use actix_web::web::{Bytes, Payload};
-use serde::Deserialize;
 use views::{NewRuling, Rulings};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::convening::polls;
 use yepiao_flows::voting::results::rulings;
-use yepiao_flows::{Error, Permission};
-use yepiao_server::http::reply;
-use yepiao_server::{
-    Access, Answer, Body, NO_BODY, PathParams, PendingAnswer, PollPath, Router, StaffCall,
-    add_routes,
-};
-use yepiao_store::ids::PollId;
+use yepiao_server::prelude::*;
 
 /// Path parameters of a ruling.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

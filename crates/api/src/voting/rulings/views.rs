@@ -1,8 +1,7 @@
 //! The requests and responses of the routes for rulings.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_flows::voting::results::rulings::{self, Awaited, RulingKind};
+use yepiao_server::prelude::*;
 use yepiao_server::views::polls::BilingualText;
 use yepiao_server::views::rulings::{AnnulmentOrder, ResultRuling, RulingObstacle};
 

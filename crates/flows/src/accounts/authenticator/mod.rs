@@ -6,22 +6,18 @@
 mod totp;
 
 use rand_core::Rng as _;
-use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 use yepiao_election::serial::typed_characters;
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{account, authenticator};
 use yepiao_store::base::clock::latest_credible;
-use yepiao_store::ids::AccountId;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::second_factor::{self, Credentials};
 use crate::accounts::{session, sign_in};
+use crate::base::prelude::*;
 use crate::base::token;
-use crate::{Context, FieldError, Refusal, Result, StorageLocation};
 
 const COLUMN: &str = "authenticators.sealed";
 const RECOVERY_CODE_COUNT: usize = 8;

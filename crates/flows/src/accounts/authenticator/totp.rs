@@ -2,10 +2,9 @@
 //! HMAC-SHA-1, six digits and 30-second steps.
 
 use ring::hmac;
-use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
-use yepiao_store::Timestamp;
-use zeroize::Zeroizing;
+
+use crate::base::prelude::*;
 
 const STEP_SECONDS: i64 = 30;
 const BASE32_ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";

@@ -17,7 +17,6 @@ pub(crate) use guards::{
     check_may_change_staff, check_may_convene, check_may_convene_election, check_not_under_recall,
     is_community_wide,
 };
-use jiff::civil::Date;
 pub(crate) use recalls::list_recalls;
 pub(crate) use roles::{Inviter, find_inviter, is_successor, link_account};
 pub use roles::{hand_over, invite_member, list_leaving_staff, needs_caretaker};
@@ -26,14 +25,13 @@ pub use running_polls::{PollPurpose, RunningPoll, list_running_polls};
 pub(crate) use titles::{Titles, is_link_to_committee, load_titles};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::term::Term;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term::{self, TermRow};
-use yepiao_store::ids::{CommunityId, TermId};
 
+use crate::CommunityAccess;
 use crate::accounts::communities;
 use crate::base::law;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
+use crate::base::prelude::*;
 
 const CONTENT_COLUMN: &str = "terms.content";
 

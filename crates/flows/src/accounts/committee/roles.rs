@@ -4,14 +4,13 @@
 //! The previous committee or preparatory group keeps its roles until the hand-over, which is
 //! possible only once a new chair can sign in.
 
-use jiff::civil::Date;
 use yepiao_assembly::term::proposal::Side;
 use yepiao_assembly::term::{Caretaker, HandOver, Member, Office, Standing, Term};
 use yepiao_store::accounts::invitation::{self, Grant, Invitation};
 use yepiao_store::accounts::membership::{self, Membership, StaffRow};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, CommunityId, InvitationId};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
@@ -21,7 +20,7 @@ use crate::accounts::committee::{
 use crate::accounts::invite::{self, InvitationLink, RoleOffer};
 use crate::accounts::rehearsal;
 use crate::accounts::roles::Role;
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
+use crate::base::prelude::*;
 
 /// The roles that belong to the committee. Tellers, canvassers and supervisors keep their roles
 /// when the committee changes.

@@ -1,18 +1,16 @@
 //! Finds the running polls that elect or recall members of the committee.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::PollId;
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
+use crate::CommunityAccess;
 use crate::accounts::committee::recalls::{RecallItem, list_recalls};
 use crate::accounts::committee::{StoredTerm, load_law_and_day, load_law_and_today, lock_current};
-use crate::base::column;
-use crate::{CommunityAccess, Context, Result};
+use crate::base::prelude::*;
 
 text_enum! {
     /// The kind of change that a poll makes to the committee.

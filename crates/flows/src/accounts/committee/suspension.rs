@@ -5,17 +5,15 @@
 
 use std::collections::BTreeSet;
 
-use jiff::civil::Date;
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::term::SuspendedRole;
+use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::audit as audit_rows;
 use yepiao_store::accounts::community;
 use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::invitation::{self, Grant};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, CommunityId};
-use yepiao_store::{TextEnum as _, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::roles::{self, COMMITTEE_ROLES};
@@ -26,8 +24,7 @@ use crate::accounts::communities;
 use crate::accounts::history::History;
 use crate::accounts::roles::{Role, may_grant};
 use crate::accounts::staff::parse_buildings;
-use crate::base::column;
-use crate::{Context, Error, Result};
+use crate::base::prelude::*;
 
 /// When the election was annulled.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,20 +4,18 @@
 //! They are read from the database each time, so that all instances agree. They are added to a
 //! poll's rules only until its roll is published.
 
-use jiff::civil::{Date, Weekday};
-use serde::{Deserialize, Serialize};
+use jiff::civil::Weekday;
 use yepiao_assembly::english::english_date;
 use yepiao_election::rules::{Calendar, Holiday, HolidayTable, RuleSet};
+use yepiao_store::Connection;
 use yepiao_store::accounts::holiday_year;
 use yepiao_store::ids::Entity;
-use yepiao_store::{Connection, Timestamp};
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::community_rules::region::add_holiday_file;
 use crate::accounts::community_rules::{holiday_table_error, load_region_rules, parse_rules};
-use crate::base::{column, fields};
-use crate::{Context, Error, OptionExt, Result};
+use crate::base::prelude::*;
 
 const DAYS_COLUMN: &str = "holiday_years.days";
 /// The suffix of the holiday table's source in a rule set. It distinguishes years that an operator

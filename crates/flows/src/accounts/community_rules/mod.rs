@@ -9,16 +9,15 @@ mod region;
 pub(crate) use cache::parse_rules;
 pub(crate) use changes::apply_changes;
 pub(crate) use region::{built_in_rules, holiday_table_error, load_region_rules, rules_for_region};
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use yepiao_election::rules::{Adjustment, Basis, cited, find_place, list_choices};
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::community_rule;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::{committee, communities};
-use crate::base::column;
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
+use crate::base::prelude::*;
 
 const CHANGES_COLUMN: &str = "community_rules.changes";
 /// Communities do not choose their holidays, and a saved table would hide those of later years.

@@ -10,14 +10,11 @@ mod advice;
 pub mod room;
 
 use ring::digest::{SHA256, digest};
-use yepiao_store::Timestamp;
 use yepiao_store::base::file::{self, File, OwnerKind, StoredMediaType};
-use yepiao_store::ids::{CommunityId, FileId};
-use zeroize::Zeroizing;
 
 use crate::base::files::room::Allowance;
 use crate::base::limits::{MAX_ANNEXES, MAX_LIST_SCANS};
-use crate::{Context, Error, Refusal, Result, StorageLocation, inconsistent};
+use crate::base::prelude::*;
 
 /// Maximum upload size in bytes. It is enough for a phone photo or a scan of a few pages.
 pub const MAX_UPLOAD_BYTES: usize = 10 * 1024 * 1024;

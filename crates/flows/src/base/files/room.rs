@@ -4,11 +4,10 @@
 use yepiao_store::base::budget_limit::{self, LimitName, SERVICE_SCOPE, StoredLimit};
 use yepiao_store::base::disk::{self, Disk};
 use yepiao_store::base::stored_bytes::{self, StoredBytes};
-use yepiao_store::ids::CommunityId;
 use yepiao_store::{Connection, StoreError};
 
 use crate::base::budgets::{Limits, mib_to_bytes};
-use crate::{Context, Refusal, Result};
+use crate::base::prelude::*;
 
 /// Space reserved for each voter who has not voted yet. A typical ballot takes 16 kB including its
 /// session and message. The rest allows for long ballots and repeat votes.

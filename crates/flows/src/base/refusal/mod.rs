@@ -25,9 +25,7 @@ use yepiao_assembly::message::quiet::MORNING_HOUR;
 use yepiao_assembly::nomination::conflict::Conflict;
 use yepiao_assembly::nomination::review::ReviewRefusal;
 use yepiao_assembly::roll_import::{AnswersFault, ImportRefusal};
-use yepiao_election::language::Text;
 use yepiao_election::record::MAX_VOTERS;
-use yepiao_store::Timestamp;
 
 pub use self::fields::{FieldError, InvalidField};
 pub use self::samples::Samples;
@@ -37,6 +35,7 @@ use crate::base::limits::{
     MAX_UNFINISHED_LISTS, NEW_NUMBER_WAIT_DAYS, SAFE_PICTURE_PIXELS, STAIR_REMINDER_DAYS,
     UNDO_TAKE_DOWN_DAYS, UNUSED_ANNEX_DAYS,
 };
+use crate::base::prelude::*;
 
 /// How a refusal is reported to the caller.
 pub struct Description {

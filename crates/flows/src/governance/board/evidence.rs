@@ -3,12 +3,11 @@
 use yepiao_assembly::board::Origin;
 use yepiao_election::evidence::file::{self, BoardFiles, Contents};
 use yepiao_store::governance::board;
-use yepiao_store::ids::{BoardEntryId, CommunityId, NamedListId};
 
+use crate::base::prelude::*;
 use crate::governance::board::load_entry;
 use crate::governance::board::log::{derive_signer, load_log};
 use crate::voting::convening::time_stamps;
-use crate::{Context, Error, Result, ResultExt as _};
 
 /// Loads the public evidence for an entry: the board's log, the entry's exact JSON, and the
 /// earliest timestamp that covers it.

@@ -8,17 +8,14 @@ use yepiao_assembly::notice::{Kind, Part};
 use yepiao_assembly::relay::Enterer;
 use yepiao_assembly::scope::add_to_title;
 use yepiao_election::package;
-use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::{self, BoardEntryRow};
-use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 use yepiao_store::voting::notice::{self, FrozenNotice};
 use yepiao_store::voting::poll_agenda;
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::board::{CONTENT_COLUMN, parse_remainder};
 use crate::voting::reports::notices;
-use crate::{Context, Error, Result};
 
 /// One item on the board: an entry or a poll's notice.
 pub struct FeedItem {

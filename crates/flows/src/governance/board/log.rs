@@ -5,17 +5,14 @@
 //! posting, printing and downloading evidence get slower as the board grows.
 
 use yepiao_crypto::ed25519::SigningKey;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::board::{BoardHead, BoardLeaf};
 use yepiao_election::log::note::{KeyKind, Note, NoteSigner};
+use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::{board, board_mark};
-use yepiao_store::ids::CommunityId;
-use yepiao_store::{TextEnum as _, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::base::vault::Vault;
-use crate::{Context, Error, OptionExt, Result, ResultExt as _};
 
 /// All leaves of a board's log, beginning with the start leaf.
 pub struct BoardLog {

@@ -17,22 +17,19 @@ pub use poll_news::{PollChange, PollNews};
 pub use write::{FinalCost, NewEntry, post_entry, post_staff_entry};
 use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Remainder, Settlement};
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::relay::Enterer;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::board::{self, BoardEntryRow, EntryState};
-use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 use yepiao_store::voting::{poll, poll_origin};
 
 use crate::accounts::relay;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::annexes;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::convening::shares::ShareTable;
 use crate::voting::results::approved_costs;
-use crate::{Context, Error, Result};
 
 const CONTENT_COLUMN: &str = "board_entries.content";
 const REMAINDER_COLUMN: &str = "board_entries.remainder";

@@ -1,12 +1,9 @@
 //! Records that a board entry tells the owners about a cancelled or delayed poll.
 
-use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
-use crate::base::column;
-use crate::{Context, Error, FieldError, Refusal, Result};
+use crate::base::prelude::*;
 
 const MAX_POLLS: usize = 20;
 

@@ -1,6 +1,5 @@
 //! Posts entries on the board.
 
-use jiff::civil::Date;
 use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Settlement};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::notice::Window;
@@ -9,19 +8,17 @@ use yepiao_assembly::pasted::{clean_document, clean_line};
 use yepiao_assembly::relay::Enterer;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::mention::Person;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Annex;
-use yepiao_store::TimeDelta;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::board::{self, BoardEntryRow, EntryState};
 use yepiao_store::governance::{board_mark, number_floor};
-use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId, PollId};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{communities, relay};
 use crate::base::fields::invalid_field;
 use crate::base::limits::MAX_BOARD_ENTRIES_PER_DAY;
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::governance::board::{
     CONTENT_COLUMN, PollNews, PostedEntry, find_correction, list_current_entries,
     list_financial_accounts, log, poll_news,
@@ -29,7 +26,6 @@ use crate::governance::board::{
 use crate::voting::convening::time_stamps::{self, Subject};
 use crate::voting::convening::{annexes, polls};
 use crate::voting::results::approved_costs;
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// Maximum length of a title, in characters.
 const MAX_TITLE_LEN: usize = 200;

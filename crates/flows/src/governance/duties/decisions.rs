@@ -2,7 +2,6 @@
 //! the community's rules. A decision fulfils the duty to hold the vote and creates follow-up
 //! duties.
 
-use jiff::civil::Date;
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::duties::{CompanyDecision, Duty, Offset};
 use yepiao_assembly::fund::list_costs;
@@ -10,9 +9,8 @@ use yepiao_assembly::notice::Window;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::outcome::{MatterVerdict, Subject};
 use yepiao_election::package::AgendaItem;
-use yepiao_store::Timestamp;
 
-use crate::Result;
+use crate::base::prelude::*;
 use crate::governance::duties::facts::{Facts, PollFacts};
 use crate::governance::duties::{CommunityDay, OpenDuty, Ticks};
 

@@ -4,25 +4,21 @@
 use std::collections::{HashMap, HashSet};
 
 use yepiao_assembly::board::{EntryKind, Remainder};
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::{MEMBERS_FOLDER, holds};
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::board::BoardEntryRow;
 use yepiao_store::governance::duty::{self, MeetingPlanRow, PollItemsRow};
-use yepiao_store::ids::{BoardEntryId, CommunityId, PollId, TermId};
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::committee::StoredTerm;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::board::PostedEntry;
 use crate::governance::lists::NamedList;
 use crate::voting::convening::documents;
 use crate::voting::convening::polls::signed_result::SignedResult;
 use crate::voting::convening::polls::{self, ItemDecision, list_decisions};
 use crate::voting::reports::filing::{self, Revisions};
-use crate::{Context, Result};
 
 /// How long after its creation a filed poll can still cause a duty. Decisions about the company
 /// have no such limit, because they say which contract is in force.

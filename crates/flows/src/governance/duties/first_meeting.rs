@@ -3,14 +3,13 @@
 use yepiao_assembly::duties::Duty;
 use yepiao_store::TextEnum as _;
 use yepiao_store::governance::duty_tick::{self, DutyHolder};
-use yepiao_store::ids::PollId;
 
+use crate::base::prelude::*;
 use crate::governance::duties::facts::Facts;
 use crate::governance::duties::{CommunityDay, OpenDuty};
 use crate::voting::convening::polls::Poll;
 use crate::voting::reports::filing::Revisions;
 use crate::voting::results::rulings;
-use crate::{Context, Result};
 
 /// Removes the first meeting from a poll's duties while a ruling may still change who attends it.
 pub(crate) fn defer_first_meeting(

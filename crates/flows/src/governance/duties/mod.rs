@@ -13,7 +13,6 @@ mod sources;
 mod term;
 
 pub(crate) use first_meeting::{defer_first_meeting, reopen_first_meeting};
-use jiff::civil::Date;
 pub(crate) use rules::find_term_years;
 pub use rules::find_unposted_rules;
 pub(crate) use sources::list_poll_duties;
@@ -21,23 +20,23 @@ use yepiao_assembly::duties::{Duty, Law, Offset};
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::term::TermDuty;
 use yepiao_election::rules::Ruled;
+use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::governance::duty;
 use yepiao_store::governance::duty_tick::{self, DutyHolder, DutyTick};
 use yepiao_store::governance::petition::{self, PetitionRow};
-use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::overview::TickRow;
 use yepiao_store::upkeep::task;
-use yepiao_store::{TextEnum as _, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::{self, StoredTerm};
 use crate::accounts::communities;
 use crate::accounts::roles::Role;
 use crate::base::law;
+use crate::base::prelude::*;
 use crate::governance::duties::facts::Facts;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 /// The duties that one party has marked as done, as pairs of duty and subject.
 type Ticks = [(String, String)];

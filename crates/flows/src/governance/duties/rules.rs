@@ -4,12 +4,10 @@
 use yepiao_assembly::term::length::read_years;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
-use yepiao_store::Timestamp;
 use yepiao_store::governance::duty;
-use yepiao_store::ids::CommunityId;
 
+use crate::base::prelude::*;
 use crate::governance::duties::facts;
-use crate::{Context, Result};
 
 const TITLES: [(Subject, &str); 2] =
     [(Subject::RulesOfProcedure, "业主大会议事规则"), (Subject::ManagementRules, "管理规约")];

@@ -1,20 +1,16 @@
 //! Derives duties from the results of polls and from petitions.
 
-use jiff::civil::Date;
-use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::course::LegalPeriod;
 use yepiao_assembly::duties::{Duty, Law};
 use yepiao_assembly::petition::PetitionRules;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::package::Scope;
 use yepiao_election::rules::{Basis, Period, Ruled};
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::petition::PetitionRow;
-use yepiao_store::ids::PollId;
 
-use crate::Result;
 use crate::accounts::communities;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::duties::OpenDuty;
 use crate::governance::duties::facts::Facts;
 use crate::voting::convening::polls::{self, Poll};

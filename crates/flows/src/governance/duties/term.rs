@@ -1,6 +1,5 @@
 //! Derives a committee's duties from its term, meetings and financial accounts.
 
-use jiff::civil::Date;
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::duties::{Duty, Event, Offset, list_ended_periods};
 use yepiao_assembly::meeting::words;
@@ -10,10 +9,9 @@ use yepiao_assembly::term::TermDuty;
 use yepiao_election::rules::Ruled;
 use yepiao_store::TextEnum as _;
 use yepiao_store::governance::meeting::MeetingState;
-use yepiao_store::ids::PollId;
 
-use crate::Result;
 use crate::accounts::committee::{PollPurpose, StoredTerm};
+use crate::base::prelude::*;
 use crate::governance::duties::facts::Facts;
 use crate::governance::duties::{CommunityDay, OpenDuty, Ticks};
 use crate::governance::meetings;

@@ -8,15 +8,14 @@ use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::company_staff::{self, CompanyAccount};
 use yepiao_store::accounts::invitation::Grant;
-use yepiao_store::ids::AccountId;
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;
+use crate::base::prelude::*;
 use crate::base::statement::{Objector, Statement};
 use crate::governance::issues::ReporterDetail;
-use crate::{CommunityAccess, Context, Error, Result};
 
 pub fn list_accounts(
     ctx: &mut Context<'_>,

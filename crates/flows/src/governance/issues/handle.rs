@@ -4,7 +4,6 @@
 //! can still read the earlier one. A closed objection is shown as "answered" rather than
 //! "resolved", because the objector may still disagree.
 
-use jiff::civil::Date;
 use serde_json::Value;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::relay::Body;
@@ -12,17 +11,17 @@ use yepiao_election::rules::Ruled;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::issue::{self, Issue, IssueState, Party};
-use yepiao_store::ids::FileId;
 use yepiao_store::owners::code::{self, RateLimit};
-use yepiao_store::{StoredDate, TextEnum as _, TimeDelta};
-use zeroize::Zeroizing;
+use yepiao_store::{StoredDate, TextEnum as _};
 
+use crate::CommunityAccess;
 use crate::accounts::access::IssueAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{communities, community_rules, relay};
 use crate::base::files::{self, Kind, Owner};
+use crate::base::prelude::*;
 use crate::base::statement::{self, MAX_SUMMARY_LEN, MAX_TEXT_LEN, Statement};
-use crate::base::{expiry, fields, law};
+use crate::base::{expiry, law};
 use crate::governance::issues::{
     HandlingRecord, PublishedReply, ReporterDetail, approval, company, decrypt_statement,
     find_first_due, find_issue, load_today,
@@ -30,7 +29,6 @@ use crate::governance::issues::{
 use crate::governance::take_downs;
 use crate::owners::messages::Topic;
 use crate::owners::raisers;
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum number of replies to one issue. One more is allowed if it closes the issue.
 const MAX_REPLIES: usize = 50;

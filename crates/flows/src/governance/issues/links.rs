@@ -1,19 +1,17 @@
 //! This module links an issue to the meetings, lists and polls that resulted from it. It also
 //! checks the list that an issue objects to.
 
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::meeting::{self, MeetingState};
 use yepiao_store::governance::named_list::{self, StoredListState};
-use yepiao_store::ids::{BoardEntryId, CommunityId, MeetingId, NamedListId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
+use crate::base::prelude::*;
 use crate::governance::issues::{HandlingRecord, handle};
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum number of links of one issue.
 const MAX_LINKS: usize = 20;

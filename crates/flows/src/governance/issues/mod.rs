@@ -19,24 +19,21 @@ pub mod raise;
 
 use std::collections::HashMap;
 
-use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::relay::Enterer;
 use yepiao_store::StoredDate;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, Issue, IssueScope, IssueState, Party};
-use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_store::owners::raiser;
-use yepiao_store::{TextEnum as _, Timestamp, text_enum};
+use yepiao_store::{TextEnum as _, text_enum};
 
 use crate::accounts::access::IssueAccess;
 use crate::accounts::communities;
 use crate::base::files::{self, Kind, Owner};
+use crate::base::law;
+use crate::base::prelude::*;
 use crate::base::statement::{Locations, Statement};
-use crate::base::{column, law};
 use crate::governance::take_downs::{self, Mark};
-use crate::{Context, Error, Result, StorageLocation};
 
 const PERSON_COLUMN: &str = "issues.person";
 const TEXT_COLUMN: &str = "issues.text";

@@ -4,11 +4,11 @@ use std::cmp::Reverse;
 
 use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, IssueState};
-use yepiao_store::ids::{CommunityId, IssueId};
 use yepiao_store::owners::raiser::StatementKind;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::base::statement::Statement;
 use crate::governance::issues::{
     HandlingRecord, IssueProgress, approval, decrypt_statement, find_public_issue, load_progress,
@@ -16,7 +16,6 @@ use crate::governance::issues::{
 };
 use crate::owners::pass::Owner;
 use crate::owners::raisers::{self, Addition};
-use crate::{Context, FieldError, Refusal, Result};
 
 /// An issue together with the reporter's original statement.
 pub struct OwnIssue {

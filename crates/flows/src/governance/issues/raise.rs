@@ -4,21 +4,19 @@ use yepiao_assembly::duties::Duty;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, Issue, IssueScope, IssueState};
-use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_store::owners::raiser::StatementKind;
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::base::statement::{DUPLICATE_CHECK_LIMIT, MAX_UNANSWERED, Statement};
 use crate::base::submission_limits::Submitter;
-use crate::base::{expiry, fields, law, token};
+use crate::base::{expiry, law, token};
 use crate::governance::issues::{
     HandlingRecord, ReporterDetail, decrypt_statement, find_public_issue, links, storage_locations,
 };
 use crate::owners::raisers;
-use crate::{Context, Error, OptionExt, Refusal, Result};
 
 /// Maximum total size of the photos of a community's issues that are not accepted yet. It is enough
 /// for several hundred photos.

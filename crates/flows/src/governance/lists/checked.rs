@@ -5,14 +5,11 @@
 
 use std::collections::HashSet;
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::Status;
-use yepiao_election::language::Text;
-use yepiao_store::ids::IdentityCheckId;
 
+use crate::base::prelude::*;
 use crate::governance::lists::lines::RankedLine;
 use crate::owners::pass::Owner;
-use crate::{Refusal, Result};
 
 /// How many voters' final responses relied on an in-person check.
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]

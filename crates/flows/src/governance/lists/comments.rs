@@ -3,18 +3,17 @@
 
 use std::collections::HashMap;
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::spelling::mention::Person;
-use yepiao_store::Timestamp;
 use yepiao_store::governance::named_list::{self, CommentRow};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
-use crate::base::{column, fields, statement};
+use crate::base::prelude::*;
+use crate::base::statement;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::{NamedList, lines, trace};
 use crate::governance::take_downs;
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 const ANSWER_COLUMN: &str = "list_comments.answer";
 const MAX_ANSWER_LEN: usize = 1_000;

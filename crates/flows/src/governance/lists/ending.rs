@@ -7,19 +7,18 @@ use yepiao_assembly::list::{Purpose, State};
 use yepiao_store::accounts::community;
 use yepiao_store::governance::list_end;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
-use yepiao_store::ids::{AccountId, CommunityId, NamedListId};
 use yepiao_store::upkeep::erasure;
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
+use crate::base::clock;
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
-use crate::base::{clock, fields};
+use crate::base::prelude::*;
 use crate::governance::board::{self, NewEntry};
 use crate::governance::lists::checked::CheckedResponses;
 use crate::governance::lists::disclosure::Tally;
 use crate::governance::lists::{self, NamedList, lines, signed_end, steps, trace};
 use crate::governance::take_downs;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, inconsistent};
 
 const MAX_REASON_LEN: usize = 500;
 /// How long after the deadline staff can enter responses that were signed in time. A poll's

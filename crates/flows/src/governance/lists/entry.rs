@@ -9,12 +9,10 @@ use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::list::{Purpose, Status, Way};
 use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::address;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::OwnerId;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::governance::lists::lines::{self, Evidence, NewLine, RankedLine};
 use crate::governance::lists::receipts::{self, IssuedReceipt};
 use crate::governance::lists::voters::{Electorate, ListVoter};
@@ -22,7 +20,6 @@ use crate::governance::lists::{NamedList, scans, trace};
 use crate::owners::rolls;
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::voting::balloting::doors::visits::check_signature;
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// A voter as shown to canvassers. It says whether the voter has responded, but not the answers.
 pub struct Household {

@@ -3,16 +3,15 @@
 
 use yepiao_election::evidence::file::{Contents, FullListFiles, ListFiles};
 use yepiao_election::log::note::Note;
-use yepiao_store::ids::{CommunityId, NamedListId};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::base::cache::Cached;
+use crate::base::prelude::*;
 use crate::governance::board;
 use crate::governance::lists::signed_end::{self, StoredEnd};
 use crate::governance::lists::{self, NamedList, leaves, lines, table, trace};
 use crate::voting::convening::time_stamps;
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Smaller files (up to about 3,000 responses) take milliseconds to pack, so they are not cached.
 const MIN_CACHED_BYTES: usize = 128 << 10;

@@ -4,12 +4,11 @@ use std::collections::BTreeSet;
 
 use yepiao_assembly::list::{Purpose, Status};
 use yepiao_election::roll::Roll;
-use yepiao_store::ids::{CommunityId, OwnerId};
 
+use crate::base::prelude::*;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, lines};
 use crate::owners::rolls;
-use crate::{Context, Result};
 
 /// Counts the valid responses that would stop counting under `roll`. `holder_keys` contains the
 /// lookup keys of its right holders.

@@ -5,17 +5,15 @@ use std::collections::{BTreeMap, HashMap};
 
 use rand_core::Rng as _;
 use yepiao_assembly::list::{Content, Question};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::list::{
     LineComment, LineLeaf, LinePetition, LineSender, Opening, QuestionShape, QuestionWording,
     Wording,
 };
 use yepiao_store::governance::named_list::LineRow;
-use yepiao_store::ids::{FileId, ListLineId};
 
+use crate::base::prelude::*;
 use crate::governance::lists::lines::{Evidence, LineContent, OwnerComment, PetitionNote, Sender};
 use crate::governance::lists::{NamedList, scans};
-use crate::{Context, OptionExt, Result, ResultExt as _};
 
 pub(super) fn generate_salt(ctx: &mut Context<'_>) -> String {
     let mut salt = [0_u8; 16];

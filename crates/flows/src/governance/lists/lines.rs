@@ -2,27 +2,21 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::{
     self, Answer, Line, LineMark, Purpose, Signer, Source, Status, Totals, Way,
 };
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
 use yepiao_store::governance::named_list::{self, CommentRow, LineRow};
-use yepiao_store::ids::{AccountId, FileId, IdentityCheckId, ListLineId, NamedListId, OwnerId};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
-use crate::base::fields;
 use crate::base::files::room;
 use crate::base::limits::MAX_LINES_PER_VOTER;
+use crate::base::prelude::*;
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{NamedList, leaves, steps, trace};
 use crate::owners::rolls::lookup;
-use crate::{
-    CommunityAccess, Context, Error, FieldError, Refusal, Result, ResultExt as _, StorageLocation,
-};
 
 const LINE_COLUMN: &str = "list_lines.content";
 const EVIDENCE_COLUMN: &str = "list_lines.evidence";

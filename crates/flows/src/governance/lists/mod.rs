@@ -29,25 +29,22 @@ pub mod voters;
 
 use std::collections::HashSet;
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::list::disclosure::{Disclosure, HeadCount};
 use yepiao_assembly::list::{Content, Purpose, State, Totals};
 use yepiao_assembly::relay::Enterer;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::weight::Weight;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::list_share;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
-use yepiao_store::ids::{AccountId, CommunityId, NamedListId, RollId};
 
+use crate::CommunityAccess;
 use crate::accounts::communities;
-use crate::base::{column, expiry};
+use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::governance::lists::signed_end::EndSummary;
 use crate::voting::convening::annexes;
-use crate::{CommunityAccess, Context, Error, Result};
 
 const CONTENT_COLUMN: &str = "named_lists.content";
 const FIGURES_COLUMN: &str = "named_lists.figures";

@@ -3,10 +3,10 @@
 use yepiao_assembly::list::disclosure::DAYS_BEFORE_PUBLICATION;
 use yepiao_assembly::list::{Purpose, Way};
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::roll::{UnitAddress, UnitUse};
-use yepiao_store::ids::{IdentityCheckId, OwnerId};
+use yepiao_election::roll::UnitUse;
 
 use crate::base::expiry::add_days;
+use crate::base::prelude::*;
 use crate::governance::lists::comments::{self, Comment};
 use crate::governance::lists::lines::{self, Evidence, NewLine, RankedLine, Response, Sender};
 use crate::governance::lists::receipts::{self, IssuedReceipt};
@@ -15,7 +15,6 @@ use crate::governance::lists::{self, NamedList, checked, shares};
 use crate::owners::pass::{self, Owner};
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::owners::{phone_changes, rolls};
-use crate::{Context, Error, Refusal, Result};
 
 /// One voter's flats, latest response and comments in a list.
 pub struct Participation {

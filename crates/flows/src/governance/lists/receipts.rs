@@ -3,20 +3,17 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::list::{LineLeaf, LineReceipt, Purpose, Restore};
 use yepiao_election::log::note::Note;
 use yepiao_store::governance::named_list::{self, LineRow};
-use yepiao_store::ids::{CommunityId, ListLineId, NamedListId};
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::board::log::derive_signer;
 use crate::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::governance::lists::signed_end::{self, StoredEnd};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, leaves};
 use crate::owners::rolls::lookup::VoterCriteria;
-use crate::{Context, Error, Refusal, Result, ResultExt as _};
 
 /// A receipt, with the data needed to verify it.
 pub struct IssuedReceipt {

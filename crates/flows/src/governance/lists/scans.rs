@@ -2,13 +2,12 @@
 //! responses. Staff cannot delete scans.
 
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{FileId, NamedListId};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::governance::lists::{NamedList, steps, trace};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 fn file_owner(list: &NamedListId) -> Owner<'_> {
     Owner(Kind::ListScan, list)

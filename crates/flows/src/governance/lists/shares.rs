@@ -6,26 +6,24 @@
 
 use std::collections::{HashMap, HashSet};
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::agreed_shares::{FloorShare, Payer, group_by_floor, split, suggest_weight};
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::list::{Answer, Purpose, State};
 use yepiao_assembly::spelling::floor::find_floors;
 use yepiao_election::outcome::MatterVerdict;
-use yepiao_election::roll::{UnitAddress, UnitUse};
+use yepiao_election::roll::UnitUse;
 use yepiao_election::weight::sum_parts;
-use yepiao_store::Timestamp;
 use yepiao_store::governance::list_share::{self, ListShares};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::base::cache::Cached;
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, table, trace};
 use crate::owners::masked_lists::SHORT_TEXT_BYTES;
 use crate::owners::rolls;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 const SUMMARY_COLUMN: &str = "list_shares.summary";
 const PAYERS_COLUMN: &str = "list_shares.payers";

@@ -3,29 +3,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::{Purpose, Totals};
 use yepiao_assembly::roll_import::typed;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::digest_note;
 use yepiao_election::evidence::list::{
     End, EndState, LineHashes, Opening, Restore, Voter, Voters, build_tree,
 };
 use yepiao_election::weight::Weight;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::board_mark;
 use yepiao_store::governance::list_end::{self, EndRow};
 use yepiao_store::governance::named_list::LineRow;
-use yepiao_store::ids::{BoardEntryId, NamedListId, OwnerId};
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::board::log::derive_signer;
 use crate::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, leaves};
 use crate::voting::convening::time_stamps::{self, Subject};
-use crate::{Context, Error, OptionExt, Result, ResultExt as _};
 
 const OPENING_COLUMN: &str = "list_ends.opening";
 const HASHES_COLUMN: &str = "list_ends.hashes";

@@ -3,22 +3,19 @@
 
 use std::collections::HashMap;
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::table::{TableRow, write_csv};
 use yepiao_assembly::list::{Purpose, Status};
 use yepiao_assembly::scope::add_to_title;
-use yepiao_crypto::hash::Digest;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::accounts::communities;
+use crate::base::prelude::*;
 use crate::governance::lists::lines::{self, RankedLine};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, leaves, trace};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 const TABLE_COLUMN: &str = "list_tables.sealed";
 

@@ -4,15 +4,14 @@
 use serde_json::Value;
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::message::set::Decision;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::OwnerId;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::governance::lists::NamedList;
 use crate::governance::lists::voters::ListVoter;
 use crate::owners::messages::{self, NewMessage, Topic};
 use crate::owners::{rolls, sms_holds};
-use crate::{CommunityAccess, Context, Result};
 
 /// Writes an audit entry for a staff member's action on a list, unless the list is a petition.
 pub(crate) fn log_action(

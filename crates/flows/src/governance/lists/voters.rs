@@ -7,17 +7,15 @@ use yepiao_assembly::list::Purpose;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::evidence::signers::{People, VoterIndex};
 use yepiao_election::package::{Part, extent_covers};
-use yepiao_election::roll::{Roll, UnitAddress, masked_name};
+use yepiao_election::roll::{Roll, masked_name};
 use yepiao_election::weight::Weight;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_store::owners::roll;
 
+use crate::base::prelude::*;
 use crate::governance::lists::NamedList;
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
 use crate::owners::rolls::lookup::{self, VoterCriteria};
-use crate::{Context, InternalError, Refusal, Result};
 
 /// A voter of a list.
 pub struct ListVoter {

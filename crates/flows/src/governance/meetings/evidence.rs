@@ -3,16 +3,14 @@
 
 use serde_json::{Value, json};
 use yepiao_assembly::meeting::{Attendee, Minutes, Resolution};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::file::Contents;
-use yepiao_store::ids::MeetingId;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::board::{self, evidence};
 use crate::governance::meetings::minutes::{list_scans, open_scan};
 use crate::governance::meetings::{MINUTES_COLUMN, Meeting, load_meeting};
-use crate::{CommunityAccess, Context, Refusal, Result, ResultExt as _};
 
 /// Maximum size of the scans in an evidence file, which is packed in memory. A meeting can have 400
 /// MiB of scans, so the rest must be downloaded individually.

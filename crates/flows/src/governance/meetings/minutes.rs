@@ -5,20 +5,19 @@ use yepiao_assembly::duties::{Law, Offset};
 use yepiao_assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, words};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::meeting::{self, MeetingState};
-use yepiao_store::ids::{FileId, MeetingId};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::{self, StoredTerm};
-use crate::base::fields::{self, invalid_field};
+use crate::base::fields::invalid_field;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::governance::board::{self, NewEntry};
 use crate::governance::meetings::plan::{MAX_AGENDA_ITEMS, attach_json_pointer};
 use crate::governance::meetings::{
     LawAndDate, Meeting, build_entry, decode_meeting, evidence, list_members, load_law_and_date,
     load_meeting, load_term_in_office, lock_meeting, save_and_log,
 };
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// Maximum length of a resolution, in characters.
 const MAX_RESOLUTION_LEN: usize = 500;

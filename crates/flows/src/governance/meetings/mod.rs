@@ -5,7 +5,6 @@ pub mod evidence;
 pub mod minutes;
 pub mod plan;
 
-use jiff::civil::Date;
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::meeting::{Attendee, Minutes, Plan};
@@ -13,14 +12,14 @@ use yepiao_assembly::term::Term;
 use yepiao_store::StoredDate;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::meeting::{self, MeetingRow, MeetingState};
-use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_store::voting::count;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{committee, communities};
-use crate::base::{column, law};
+use crate::base::law;
+use crate::base::prelude::*;
 use crate::governance::board::NewEntry;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 const PLAN_COLUMN: &str = "meetings.plan";
 const MINUTES_COLUMN: &str = "meetings.minutes";

@@ -1,6 +1,6 @@
 //! The steps before a meeting: drafting it, posting its agenda, and cancelling it.
 
-use jiff::civil::{Date, Time};
+use jiff::civil::Time;
 use yepiao_assembly::english::english_date;
 use yepiao_assembly::meeting::{Plan, words};
 use yepiao_assembly::notice::draft::spoken;
@@ -8,19 +8,18 @@ use yepiao_assembly::spelling::agenda::strip_numbering;
 use yepiao_assembly::term::Term;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::meeting::{self, MeetingRow, MeetingState};
-use yepiao_store::ids::MeetingId;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;
-use crate::base::column;
-use crate::base::fields::{self, invalid_field};
+use crate::base::fields::invalid_field;
 use crate::base::limits::MAX_MEETINGS_PER_TERM;
+use crate::base::prelude::*;
 use crate::governance::board::{self, NewEntry};
 use crate::governance::meetings::{
     Meeting, PLAN_COLUMN, build_entry, find_first_day, load_law_and_date, load_term_in_office,
     lock_meeting, save_and_log,
 };
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 pub(super) const MAX_AGENDA_ITEMS: usize = 20;
 /// Maximum length of an agenda item, in characters.

@@ -1,17 +1,14 @@
 //! Finds the poll that responds to a submitted petition, and checks whether it meets the deadline.
 
-use jiff::civil::Date;
-use yepiao_assembly::course::Phase;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::{self, DutyHolder};
 use yepiao_store::governance::petition;
-use yepiao_store::ids::PollId;
 
 use crate::accounts::communities;
+use crate::base::prelude::*;
 use crate::governance::petitions::Petition;
 use crate::voting::convening::polls;
-use crate::{Context, Error, Result};
 
 /// The state of the answer to a petition.
 #[derive(Default)]

@@ -3,19 +3,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::spelling::address;
-use yepiao_crypto::hash::Digest;
 use yepiao_store::governance::petition::{self, PhonesRow};
-use yepiao_store::ids::{CommunityId, NamedListId, OwnerId, RollId};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::petitions::Petition;
 use crate::owners::claimed_identity::{ClaimedIdentity, Fallback, OwnerContact};
 use crate::owners::pass::Owner;
 use crate::owners::{phone_changes, rolls};
-use crate::{Context, Refusal, Result, StorageLocation};
 
 const DIRECTORY_COLUMN: &str = "petitions.directory";
 const PART_COLUMN: &str = "petition_phones.sealed";

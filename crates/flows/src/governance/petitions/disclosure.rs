@@ -5,12 +5,11 @@
 //! changes would reveal each signer's area.
 
 use yepiao_assembly::list::LineMark;
-use yepiao_store::TimeDelta;
 use yepiao_store::governance::petition::{self, UnknownNames};
 
+use crate::base::prelude::*;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::petitions::Petition;
-use crate::{Context, Refusal, Result};
 
 /// The base daily limit on entered names that are not on the roll. It increases by one for every
 /// hundred owners.

@@ -1,14 +1,12 @@
 //! Expires and erases petitions. Erasure is announced only to supervisors and is not logged, so
 //! that the committee does not learn of the petition.
 
-use yepiao_store::Timestamp;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
 use yepiao_store::governance::petition;
-use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::base::expiry::{LIST_RETENTION_YEARS, PETITION_RETENTION_DAYS, add_days, add_years};
+use crate::base::prelude::*;
 use crate::governance::lists;
-use crate::{Context, Result};
 
 /// When the personal data of the petition with this list expire.
 pub(crate) fn find_expiry(list: &ListRow) -> Timestamp {

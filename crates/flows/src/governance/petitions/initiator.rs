@@ -7,7 +7,6 @@
 
 use std::collections::HashMap;
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::spelling::flat;
@@ -15,11 +14,9 @@ use yepiao_store::accounts::account;
 use yepiao_store::accounts::office::{self, Office};
 use yepiao_store::governance::named_list::StoredListState;
 use yepiao_store::governance::petition::{self, PetitionRow};
-use yepiao_store::ids::{AccountId, CommunityId, ListLineId, NamedListId};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::accounts::communities;
+use crate::base::prelude::*;
 use crate::governance::lists::lines::{Evidence, RankedLine};
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{steps, trace};
@@ -31,7 +28,6 @@ use crate::owners::messages::{self, NewMessage, Topic};
 use crate::owners::pass;
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::voting::balloting::doors::visits::check_signature;
-use crate::{Context, Error, Refusal, Result};
 
 /// The lifetime of a returning initiator's pass: enough for a day of collecting signatures, but
 /// short because the computer may be borrowed.

@@ -28,7 +28,6 @@ pub mod signing;
 pub mod supervision;
 pub mod tally;
 
-use jiff::civil::Date;
 use yepiao_assembly::duties::Threshold;
 use yepiao_assembly::petition::PetitionRules;
 use yepiao_election::rules::Ruled;
@@ -36,13 +35,11 @@ use yepiao_election::weight::Weight;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::StoredListState;
 use yepiao_store::governance::petition::{self, PetitionRow};
-use yepiao_store::ids::{CommunityId, NamedListId};
-use yepiao_store::{Timestamp, text_enum};
+use yepiao_store::text_enum;
 
 use crate::accounts::communities;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::lists::{self, NamedList};
-use crate::{Context, Error, Refusal, Result};
 
 const RULES_COLUMN: &str = "petitions.rules";
 /// Maximum number of petitions listed, newest first. Submitted and unsubmitted petitions are

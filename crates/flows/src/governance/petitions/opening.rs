@@ -6,14 +6,12 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::list::{Content, Purpose, Way};
 use yepiao_assembly::petition::{PetitionKind, PetitionRules};
 use yepiao_election::weight::Weight;
-use yepiao_store::TimeDelta;
 use yepiao_store::governance::petition::{self, PetitionRow};
-use yepiao_store::ids::{CommunityId, RollId};
-use zeroize::Zeroizing;
 
 use crate::accounts::communities;
+use crate::base::law;
+use crate::base::prelude::*;
 use crate::base::submission_limits::Submitter;
-use crate::base::{column, fields, law};
 use crate::governance::lists;
 use crate::governance::lists::lines::{Evidence, PetitionNote};
 use crate::governance::lists::steps;
@@ -26,7 +24,6 @@ use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::pass::Owner;
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::owners::{codes, rolls};
-use crate::{Context, Refusal, Result};
 
 /// The number of days during which a petition can be signed and submitted. The law sets no limit,
 /// but the petition's copy of the roll becomes outdated.

@@ -6,14 +6,12 @@ use yepiao_assembly::message::phone::takes_sms;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::flat;
 use yepiao_election::weight::SquareMetres;
-use yepiao_store::ids::{CommunityId, NamedListId};
-use zeroize::Zeroizing;
 
-use crate::base::{fields, token};
+use crate::base::prelude::*;
+use crate::base::token;
 use crate::governance::lists::voters::ListVoter;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
-use crate::{Context, Error, FieldError, Refusal, Result};
 
 /// The largest area that one signer can declare, in 0.01 m².
 const MAX_DECLARED_AREA: u64 = 1_000_000;

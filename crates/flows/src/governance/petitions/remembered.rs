@@ -3,15 +3,12 @@
 //! the petition rather than the phone, so it gives no access to the same person's other petitions.
 
 use yepiao_store::governance::petition;
-use yepiao_store::ids::{CommunityId, NamedListId};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::accounts::communities;
+use crate::base::prelude::*;
 use crate::governance::petitions::initiator::{OPENING_PASS_DAYS, PASS_TTL};
 use crate::owners::pass;
 use crate::owners::remembered::{NewCookie, SEPARATOR};
-use crate::{Context, Refusal, Result};
 
 fn cookie_scope(community: &CommunityId) -> String {
     format!("opened cookie|{community}")

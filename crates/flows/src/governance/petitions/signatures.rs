@@ -12,12 +12,11 @@ use rand_core::Rng as _;
 use yepiao_assembly::list::Way;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::flat::{self, CountedFlats};
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::governance::named_list;
-use yepiao_store::ids::ListLineId;
 
 use crate::base::limits::MAX_LINES_PER_VOTER;
+use crate::base::prelude::*;
 use crate::governance::lists::lines::{
     self, Evidence, NewLine, PetitionNote, RankedLine, Response,
 };
@@ -25,7 +24,6 @@ use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::petitions::Petition;
 use crate::governance::petitions::tally::SignatureTally;
 use crate::owners::claimed_identity::ClaimedIdentity;
-use crate::{Context, InternalError, Refusal, Result};
 
 /// Maximum number of signatures and withdrawals in a petition without a roll. With a roll, the
 /// number of voters already limits them.

@@ -2,13 +2,10 @@
 
 use std::net::IpAddr;
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::spelling::flat;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::governance::lists::lines::{Evidence, PetitionNote, RankedLine};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::petitions::directory::PhoneDirectory;
@@ -17,7 +14,6 @@ use crate::governance::petitions::{Petition, signatures};
 use crate::owners::claimed_identity::{ClaimedIdentity, OwnerContact};
 use crate::owners::pass;
 use crate::owners::rolls::lookup::VoterCriteria;
-use crate::{Context, Refusal, Result};
 
 /// A person who has entered the correct SMS code for one petition.
 #[derive(Serialize, Deserialize)]

@@ -1,13 +1,12 @@
 //! A petition's running totals. They are stored separately, so that displaying a petition does not
 //! require decrypting every signature.
 
-use serde::{Deserialize, Serialize};
 use yepiao_election::weight::Weight;
 use yepiao_store::governance::{named_list, petition};
 
+use crate::base::prelude::*;
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::petitions::{Petition, disclosure, signatures};
-use crate::{Context, OptionExt, Result, StorageLocation};
 
 const TALLY_COLUMN: &str = "petition_tallies.sealed";
 

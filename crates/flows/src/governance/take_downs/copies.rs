@@ -1,20 +1,18 @@
 //! Encrypted copies of removed content, which supervisors can read until they are erased.
 
-use serde::{Deserialize, Serialize};
 use yepiao_election::package::Annex;
+use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::{account, community};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::take_down::{self, Subject, TakeDownRow};
-use yepiao_store::ids::{AccountId, CommunityId, TakeDownId};
 use yepiao_store::upkeep::erasure;
-use yepiao_store::{TextEnum as _, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::base::expiry::{ERASURE_NOTICE_DAYS, add_days};
+use crate::base::prelude::*;
 use crate::governance::petitions::supervision;
 use crate::voting::convening::annexes;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 pub(super) const COPY_COLUMN: &str = "take_downs.sealed";
 /// Sorts after every id.

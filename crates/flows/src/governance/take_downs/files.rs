@@ -9,13 +9,12 @@ use yepiao_election::package::Annex;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::take_down;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::poll;
 
+use crate::base::prelude::*;
 use crate::governance::{board, lists};
 use crate::voting::convening::annexes;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Error, Result};
 
 /// Returns the digests of all attachments referenced by board entries, polls and lists, except the
 /// polls and lists in `erased_ids`.

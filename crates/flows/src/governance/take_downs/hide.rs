@@ -13,11 +13,10 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::board::{self as board_rows, EntryState};
 use yepiao_store::governance::take_down::{Scope, Subject};
 use yepiao_store::governance::{meeting, named_list};
-use yepiao_store::ids::{BoardEntryId, NamedListId};
 
 use crate::accounts::access::IssueAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::governance::board::{self, PostedEntry};
 use crate::governance::issues::handle;
 use crate::governance::lists::comments::{self, CommentAnswer};
@@ -25,7 +24,6 @@ use crate::governance::lists::{self, NamedList};
 use crate::governance::take_downs::copies::{COPY_COLUMN, Original};
 use crate::governance::take_downs::{Moderator, TextLocation, list_in_effect};
 use crate::governance::{meetings, petitions};
-use crate::{Context, Error, Refusal, Result};
 
 /// The placeholder that replaces a removed text on every page and printout.
 pub(super) const REMOVED_TEXT: &str = "（已撤下）";

@@ -16,19 +16,17 @@ use std::collections::HashMap;
 
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::package::Annex;
-use yepiao_store::Timestamp;
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::take_down::{self, Ground, Scope, Subject, TakeDownRow};
-use yepiao_store::ids::{BoardEntryId, NamedListId};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{committee, relay};
 use crate::base::expiry::{LIST_RETENTION_YEARS, add_years};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::governance::lists::NamedList;
 use crate::governance::lists::comments::CommentAnswer;
 use crate::governance::take_downs::copies::Original;
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 const MAX_REASON_LEN: usize = 500;
 

@@ -7,22 +7,20 @@
 use yepiao_assembly::board::Content;
 use yepiao_assembly::list;
 use yepiao_assembly::relay::Enterer;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::take_down::{self, Scope, Subject, TakeDownRow};
 use yepiao_store::governance::{board as board_rows, named_list};
-use yepiao_store::ids::{BoardEntryId, IssueId, NamedListId, TakeDownId};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{committee, relay};
-use crate::base::column;
 use crate::base::expiry::add_days;
 use crate::base::limits::UNDO_TAKE_DOWN_DAYS;
+use crate::base::prelude::*;
 use crate::governance::take_downs::copies::{self, COPY_COLUMN, Original};
 use crate::governance::take_downs::hide::REMOVED_TEXT;
 use crate::governance::take_downs::list_in_effect;
 use crate::governance::{board, issues, lists};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// The first moment at which the chair and the members can no longer undo their own take-down.
 pub(super) fn find_staff_limit(row: &TakeDownRow) -> Timestamp {

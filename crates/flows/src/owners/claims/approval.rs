@@ -1,12 +1,10 @@
 //! Finds out who approved an owner's registration.
 
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::{account, audit};
-use yepiao_store::ids::{ClaimId, CommunityId, OwnerId};
 use yepiao_store::owners::claim;
 
 use crate::accounts::audit::Action;
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 /// How many of an owner's newest claims are searched.
 const MAX_CLAIMS: i64 = 50;

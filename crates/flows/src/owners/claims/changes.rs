@@ -3,7 +3,6 @@
 use yepiao_store::StoreError;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{ClaimId, FileId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision};
 use yepiao_store::owners::enrolment::{self, Way};
 use yepiao_store::owners::roll;
@@ -12,10 +11,10 @@ use yepiao_store::upkeep::erasure;
 use crate::accounts::audit;
 use crate::accounts::events::{self, EventType};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::owners::claims::{PersonalData, check_undecided, count_flats, erase, photo};
 use crate::owners::identity_checks::{self, VALID_FOR};
 use crate::owners::rolls;
-use crate::{Context, Error, Refusal, Result};
 
 /// Maximum total size of the files of one community's undecided claims: about a thousand photos,
 /// and one more for each flat.

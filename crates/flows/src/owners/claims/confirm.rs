@@ -5,14 +5,14 @@ use yepiao_assembly::message::set::Decision as Notice;
 use yepiao_assembly::roll_import::single::OwnerCells;
 use yepiao_assembly::roll_import::{RowCode, typed};
 use yepiao_assembly::term::ownership::Holder;
-use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
-use yepiao_store::ids::{ClaimId, CommunityId, OwnerId, RollId};
+use yepiao_election::roll::{AreaBasis, UnitUse};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision};
 use yepiao_store::owners::{enrolment, roll_contact};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::{fields, files};
+use crate::base::files;
+use crate::base::prelude::*;
 use crate::owners::claims::review::{address, get, load_undecided_claim, save_decision};
 use crate::owners::claims::{PersonalData, RETENTION, late};
 use crate::owners::messages;
@@ -22,7 +22,6 @@ use crate::owners::rolls::reading::{FlatReader, GivenUnit, Source};
 use crate::owners::rolls::registrations::find_listed;
 use crate::owners::rolls::version::list_former_units;
 use crate::owners::rolls::{self, Amendment, UnitChange, UnitContent, official_totals};
-use crate::{CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result};
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
 pub struct DocumentData {

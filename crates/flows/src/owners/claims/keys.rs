@@ -6,17 +6,14 @@
 use subtle::ConstantTimeEq as _;
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{ClaimId, CommunityId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::owners::{check_request, enrolment, identity_check};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::owners::claims::{PersonalData, Proof, own};
 use crate::owners::pass;
 use crate::owners::remembered::{MAX_OWNERS, NewCookie, SEPARATOR};
-use crate::{Context, Refusal, Result};
 
 const SCOPE: &str = "registration_key";
 /// Browsers keep a cookie for at most 400 days. That covers the wait for a review and the approval.

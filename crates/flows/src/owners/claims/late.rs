@@ -1,17 +1,15 @@
 //! Handles claims that are confirmed after a poll's roll was frozen.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::spelling::name;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::poll;
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::base::statement::{Objector, Statement};
 use crate::owners::claims::{PersonalData, address, claimant_name};
 use crate::owners::rolls;
-use crate::{CommunityAccess, Context, Result, reactions};
+use crate::{CommunityAccess, reactions};
 
 /// Why a confirmed claim becomes an objection to a poll's roll.
 #[derive(Clone, Copy)]

@@ -34,28 +34,23 @@ pub use own::{
 pub(crate) use own::{PHONE_CHANGE_DUE, find_earliest_due_day};
 pub use review::{ClaimDetails, claimant_name, get, page};
 pub(crate) use review::{address, get_details, get_file, reject, reject_late, save_late_decision};
-use serde::{Deserialize, Serialize};
 pub(crate) use undo::undo;
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{ClaimId, CommunityId};
 use yepiao_store::owners::claim::{self, Basis, Claim, ClaimStatus, NewClaim};
 use yepiao_store::owners::enrolment::Way;
 use yepiao_store::owners::identity_check;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit;
 use crate::accounts::events::{self, EventType};
 use crate::base::files::{self, Kind, Owner};
+use crate::base::prelude::*;
 use crate::base::submission_limits::Submitter;
-use crate::base::{expiry, fields, token};
+use crate::base::{expiry, token};
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::rolls::{self, official_totals};
-use crate::{Context, Error, Refusal, Result, StorageLocation};
 
 /// The column that stores a claimant's encrypted personal data.
 const PERSON_COLUMN: &str = "claims.person";

@@ -4,22 +4,19 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use jiff::civil::{Date, DateTime};
+use jiff::civil::DateTime;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::{ClaimId, CommunityId, OwnerId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Holders};
 use yepiao_store::owners::enrolment;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
-use crate::base::{fields, token};
+use crate::base::prelude::*;
+use crate::base::token;
 use crate::owners::claims::{PersonalData, keys};
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::pass::{self, Owner, PASS_TTL};
 use crate::owners::rolls;
-use crate::{Context, Error, Refusal, Result};
 
 /// Staff have three days to answer a request to change a phone number.
 pub(crate) const PHONE_CHANGE_DUE: TimeDelta = TimeDelta::days(3);

@@ -5,16 +5,15 @@
 
 use rand_core::Rng as _;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::ClaimId;
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::owners::enrolment::{self, Way};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::base::expiry::{PHOTO_RETENTION_DAYS, add_days};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::owners::claims::{MAX_PENDING_CLAIMS, changes, check_undecided, count_flats};
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 fn to_folder(claim: &ClaimId) -> String {
     format!("{claim}/photo")

@@ -2,21 +2,18 @@
 
 use yepiao_assembly::message::set::Decision as Notice;
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::roll::UnitAddress;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision, RejectionReason};
 use yepiao_store::owners::enrolment;
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::events::{self, EventType};
-use crate::base::fields;
 use crate::base::files::{self, Kind, Owner};
+use crate::base::prelude::*;
 use crate::owners::claims::{PersonalData, RETENTION, photo};
 use crate::owners::rolls::{self, UnitContent, amend};
 use crate::owners::{identity_checks, messages};
-use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result};
 
 /// Returns a page of the community's claims, oldest first. Personal data is not included.
 pub fn page(

@@ -1,11 +1,11 @@
 //! Takes back a claim that was confirmed by mistake.
 
 use yepiao_assembly::roll_import::UNKNOWN_OWNER;
-use yepiao_store::ids::ClaimId;
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::claims::review::{get, reject};
 use crate::owners::claims::{PersonalData, late};
 use crate::owners::phone_changes::Cause;
@@ -13,7 +13,6 @@ use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::registrations::{self, Registration};
 use crate::owners::rolls::version::Version;
 use crate::owners::rolls::{self, Amendment, Owner, UnitChange, UnitContent, official_totals};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// Rejects a confirmed claim and reverts its change to the roll. Like any correction, this is
 /// published, and needs a second person in polls whose roll is frozen.

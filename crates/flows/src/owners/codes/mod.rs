@@ -40,16 +40,13 @@ use yepiao_assembly::message::set::CodeUse;
 use yepiao_assembly::message::turn::KEPT;
 use yepiao_election::serial::typed_characters;
 use yepiao_store::accounts::community::{self, Community};
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::code::{self, OneTimeCode, PhoneCodeCounter, RateLimit};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
-use crate::base::{column, fields, token};
+use crate::base::prelude::*;
+use crate::base::token;
 use crate::owners::messages::{self, NewMessage};
 use crate::owners::send_times::next_turn;
 use crate::owners::sms_budget::{self, Share};
-use crate::{Context, Error, Refusal};
 
 /// How long a code is valid. The message template states the same time.
 pub const CODE_TTL: TimeDelta = TimeDelta::minutes(10);

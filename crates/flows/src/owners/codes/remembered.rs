@@ -5,17 +5,14 @@
 //! to the phone before, so it is also told when a limit applies.
 
 use yepiao_store::owners::code;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use super::{
     CodeScope, MAX_DAILY_CODES_WITHOUT_SLIP, MAX_SEND_DELAY, Requester, SentCode, budget_share,
     derive_phone_key, load_community, read_send_times, resend_for, send_from_share,
 };
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::send_times::next_turn;
 use crate::owners::sms_budget;
-use crate::{Context, Result};
 
 /// Sends a code, or the second code of the request with this `challenge`.
 pub(in crate::owners) fn send(

@@ -10,17 +10,14 @@ use yepiao_election::serial::typed_characters;
 use yepiao_store::accounts::sign_in::{self, SignInEvent};
 use yepiao_store::accounts::staff_code::{self, StaffCode};
 use yepiao_store::accounts::{account, company_staff, membership, office};
-use yepiao_store::ids::AccountId;
 use yepiao_store::owners::code::{self, RateLimit};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use super::{CODE_TTL, MAX_ATTEMPTS, MIN_INTERVAL, generate_code};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles::Role;
 use crate::accounts::second_factor::{self, CodeRecipient, EnteredCode};
+use crate::base::prelude::*;
 use crate::owners::sms_budget::{self, Share};
-use crate::{Context, Refusal, Result};
 
 /// Limits the codes from one account to one phone. Carriers would drop any further codes.
 const PHONE_LIMIT: RateLimit =

@@ -9,19 +9,17 @@ pub mod requests;
 use std::collections::HashMap;
 
 use yepiao_election::channels::approval::Method;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{AccountId, ClaimId, CommunityId, IdentityCheckId, PollId};
 use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
 use yepiao_store::owners::{check_request, roll};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::history::Histories;
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::base::vault::StorageLocation;
 use crate::owners::pass::Owner;
 use crate::owners::rolls::{Unit, voting_names};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 pub(crate) const VALID_FOR: TimeDelta = TimeDelta::days(180);
 pub(crate) const RETENTION_YEARS: i64 = 3;

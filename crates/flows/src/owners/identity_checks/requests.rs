@@ -7,17 +7,13 @@
 
 use rand_core::Rng as _;
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{ClaimId, CommunityId, IdentityCheckId};
 use yepiao_store::owners::check_request::{self, CheckRequest};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::base::vault::StorageLocation;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::pass::{self, IssuedPass, Owner};
 use crate::owners::{claims, remembered};
-use crate::{Context, Refusal, Result};
 
 const REQUEST_TTL: TimeDelta = TimeDelta::minutes(10);
 /// With twelve digits, a mistyped serial is very unlikely to be that of a stranger's request.

@@ -3,16 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::roll_contact::{self, Contact};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::owners::phone_changes::history::{History, digest_number};
 use crate::owners::phone_changes::notices::OldNumber;
 use crate::owners::phone_changes::{Arrival, PhoneUpdate};
 use crate::owners::rolls::contact::{BATCH_SIZE, GivenNumbers, Phones};
-use crate::{Context, Result};
 
 /// A right holder's row, decrypted. The default is a holder without a row.
 #[derive(Clone, Default, PartialEq, Eq)]

@@ -2,13 +2,9 @@
 
 use std::ops::Range;
 
-use serde::{Deserialize, Serialize};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_contact::Contact;
 
-use crate::base::column;
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 const HISTORY_COLUMN: &str = "roll_contacts.number_history";
 /// Maximum number of periods of one right holder.

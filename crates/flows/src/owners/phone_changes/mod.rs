@@ -17,15 +17,14 @@ pub mod removal;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::roll_contact::{self, Contact};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::owners::phone_changes::batch::{Batch, Outcome};
 use crate::owners::phone_changes::history::History;
 use crate::owners::rolls::contact::{BATCH_SIZE, GivenNumbers, GivenPhones, Phones};
-use crate::{CommunityAccess, Context, Result};
 
 /// How long a number change is flagged on nominations and voter lists.
 pub(crate) const MARKED_FOR: TimeDelta = TimeDelta::days(90);

@@ -8,14 +8,11 @@
 use std::collections::BTreeMap;
 
 use yepiao_assembly::message::set::Alert;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::code::{self, RateLimit};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::owners::messages::{self, Coverage, NewMessage, Topic};
 use crate::owners::phone_changes::Cause;
-use crate::{Context, Result};
 
 const TOPIC: Topic = Topic::Alert(Alert::PhoneChanged);
 /// The size of each of a community's quotas. The interval is negative to tolerate clock skew

@@ -1,15 +1,14 @@
 //! An owner removes their own number from the roll.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit;
 
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::owners::pass::Owner;
 use crate::owners::phone_changes::batch::{Batch, Outcome};
 use crate::owners::phone_changes::{Cause, PhoneUpdate, notices};
 use crate::owners::rolls;
 use crate::owners::rolls::contact::GivenNumbers;
-use crate::{Context, Refusal, Result};
 
 /// Removes an owner's number at their own request. The roll must be locked.
 ///

@@ -2,16 +2,13 @@
 //! confirmed claim or a justified objection. It reads only the [related] units, so its cost does not
 //! depend on the size of the roll.
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::jcs::to_jcs;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, RollId, UnitId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_unit;
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Unit, UnitContent};
@@ -20,7 +17,6 @@ use crate::owners::rolls::create::{
 };
 use crate::owners::rolls::related;
 use crate::owners::rolls::version::{self, Version};
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result, ResultExt as _};
 
 pub struct UnitChange {
     /// The unit's address, [normalised](super::normalize_address).

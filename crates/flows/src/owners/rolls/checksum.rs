@@ -8,12 +8,10 @@
 
 use rand_core::Rng as _;
 use yepiao_crypto::hash::Hasher;
-use yepiao_election::roll::{Counting, UnitAddress};
-use yepiao_store::ids::{RollId, UnitId};
-use zeroize::Zeroizing;
+use yepiao_election::roll::Counting;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::version::Version;
-use crate::{Context, OptionExt as _, Result, ResultExt as _, StorageLocation};
 
 const COLUMN: &str = "rolls.checksum";
 const KEY_BYTES: usize = 32;

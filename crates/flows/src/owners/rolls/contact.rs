@@ -4,15 +4,11 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::message::phone::takes_sms;
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::roll_contact::{self, Contact};
-use zeroize::Zeroizing;
 
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::phone_changes::MARKED_FOR;
-use crate::{Context, InternalError, Refusal, Result, StorageLocation};
 
 /// Column in which phone numbers are encrypted.
 const PHONES_COLUMN: &str = "roll_contacts.phones";

@@ -2,17 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::roll_import::Preview;
 use yepiao_election::roll::{
-    AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress,
-    UnitUse,
+    AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitUse,
 };
-use yepiao_store::ids::{CommunityId, OwnerId, UnitId};
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 
+use crate::base::prelude::*;
 use crate::base::vault::{StorageLocation, Vault};
-use crate::{Context, Result};
 
 const CONTENT_COLUMN: &str = "roll_units.content";
 

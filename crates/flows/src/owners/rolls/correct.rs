@@ -3,11 +3,10 @@
 use yepiao_assembly::roll_import::RowCode;
 use yepiao_assembly::roll_import::single::OwnerCells;
 use yepiao_assembly::roll_import::typed;
-use yepiao_store::ids::UnitId;
 use yepiao_store::owners::roll_unit;
-use zeroize::Zeroizing;
 
-use crate::base::fields;
+use crate::CommunityAccess;
+use crate::base::prelude::*;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::amend::{Amendment, UnitChange, amend, apply_change, find_unit};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
@@ -16,7 +15,6 @@ use crate::owners::rolls::effects::{self, Effects};
 use crate::owners::rolls::reading::{FlatReader, GivenUnit, Source};
 use crate::owners::rolls::registrations::Person;
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// The new data of a unit. Fields that are `None` stay unchanged.
 pub struct Correction {

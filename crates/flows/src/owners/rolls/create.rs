@@ -11,18 +11,15 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use rand_core::Rng as _;
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::english::english_flat;
-use yepiao_election::roll::{Counting, Roll, SALT_BYTES, UnitAddress, UnitUse};
+use yepiao_election::roll::{Counting, Roll, SALT_BYTES, UnitUse};
 use yepiao_election::weight::Weight;
-use yepiao_store::ids::{CommunityId, RollId, UnitId};
+use yepiao_store::StoreError;
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{roll, roll_lookup, roll_unit};
-use yepiao_store::{StoreError, TimeDelta};
-use zeroize::Zeroizing;
 
 use crate::accounts::events::{self, EventType};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::checksum::Checksum;
 use crate::owners::rolls::contact::GivenPhones;
@@ -33,10 +30,7 @@ use crate::owners::rolls::token_limits;
 use crate::owners::rolls::version::{
     REASON_COLUMN, SALT_COLUMN, Version, read_totals, with_digests,
 };
-use crate::{
-    CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, StorageLocation,
-    reactions,
-};
+use crate::{CommunityAccess, Explanation, InvalidField, reactions};
 
 /// Number of units encrypted and written per batch. A new roll has thousands, and encryption
 /// doubles the memory that each needs.

@@ -11,15 +11,13 @@ use serde_json::Value;
 use yepiao_assembly::roll_import::{
     self, Cause, Decision, Preview, RowCode, RowPosition, WordMeaning,
 };
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{AccountId, ImportId};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
 use crate::base::limits::MAX_IMPORT_DECISIONS;
+use crate::base::prelude::*;
 use crate::owners::rolls::decide::{DecisionOrigin, NewDecision, check_capacity, save_decisions};
 use crate::owners::rolls::import::{ImportDraft, RecordedDecision};
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// The reason that is recorded when answers in an uploaded workbook change a row or leave it out.
 const WORKBOOK_REASON: &str = "按补填的名单";

@@ -3,12 +3,11 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::{roll, roll_contact, roll_namesake, roll_unit};
 use yepiao_store::upkeep::erasure;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::content::Unit;
-use crate::{Context, Result};
 
 /// Number of units read per query.
 const BATCH_SIZE: i64 = 500;

@@ -2,15 +2,13 @@
 //! public knowledge, and nothing is decrypted.
 
 use yepiao_assembly::spelling::listed;
-use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_store::owners::roll_unit;
 
 use crate::accounts::buildings::list_building_names;
+use crate::base::prelude::*;
 use crate::owners::pass;
 use crate::owners::rolls::spelling::resolve_address;
-use crate::{Context, Result};
 
 /// Maximum number of flats listed per building. It is only reached in cases such as a roll without
 /// building names, and owners can still type an unlisted address.

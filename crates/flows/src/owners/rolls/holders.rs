@@ -1,13 +1,12 @@
 //! Looks up who owns what, to follow nominees and committee members through the roll's versions.
 
 use yepiao_assembly::term::ownership::{Holder, OwnedUnit};
-use yepiao_election::roll::{UnitAddress, UnitUse};
-use yepiao_store::ids::CommunityId;
+use yepiao_election::roll::UnitUse;
 use yepiao_store::owners::roll_unit;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::lookup;
-use crate::{Context, Result};
 
 pub(crate) fn to_owned_unit(Unit { address, content }: Unit) -> OwnedUnit {
     let to_holder = |owner: Owner| Holder {

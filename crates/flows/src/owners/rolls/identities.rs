@@ -3,13 +3,12 @@
 use std::collections::HashMap;
 
 use yepiao_assembly::spelling::name;
-use yepiao_store::ids::OwnerId;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::registrations::Person;
 use crate::owners::rolls::version::Version;
-use crate::{Context, Result};
 
 /// Gives the owners of `base` that satisfy `is_carried` their identity back, in every unit that
 /// still has the same name without an ID number. The file's phone numbers move to that identity.

@@ -1,19 +1,16 @@
 //! Loads an import: an uploaded file for a new version of the roll, together with all decisions
 //! about its rows.
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::roll_import::{
     Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview,
 };
 use yepiao_election::roll::Counting;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_store::owners::roll_import::{self, Import, ImportStatus, ImportSummary};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{communities, community_rules};
-use crate::base::column;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
+use crate::base::prelude::*;
 
 /// Column in which the file's cells are encrypted.
 pub(super) const CELLS_COLUMN: &str = "roll_imports.cells";

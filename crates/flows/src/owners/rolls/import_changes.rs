@@ -10,11 +10,11 @@ use std::sync::Arc;
 use yepiao_assembly::roll_import::Preview;
 use yepiao_election::roll::{Change, Counting};
 use yepiao_store::accounts::audit;
-use yepiao_store::ids::{ImportId, RollId};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::program_tokens;
 use crate::base::cache::Cached;
+use crate::base::prelude::*;
 use crate::owners::rolls::complete::{add_other_units, carry_decisions, collect_phones};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;
@@ -23,7 +23,6 @@ use crate::owners::rolls::kept::KeptUnit;
 use crate::owners::rolls::version::{Version, latest, load_roll};
 use crate::owners::rolls::voters::Changes;
 use crate::owners::rolls::{import, unknown};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// How long a comparison is reused. Its effects also depend on what owners do, such as answering a
 /// survey.

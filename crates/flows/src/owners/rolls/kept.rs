@@ -8,18 +8,15 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use yepiao_assembly::english::english_flat;
-use yepiao_election::language::Text;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::{roll, roll_unit};
 
+use crate::base::prelude::*;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Unit, UnitContent};
 use crate::owners::rolls::registrations::{
     self, Registration, are_same_people, filter_by_names, is_same_person,
 };
 use crate::owners::rolls::version::Version;
-use crate::{Context, Result};
 
 /// A file's units by their sort key.
 type Units = BTreeMap<String, Unit>;

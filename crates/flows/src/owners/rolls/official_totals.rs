@@ -10,15 +10,14 @@
 
 use yepiao_election::roll::UnitUse;
 use yepiao_election::weight::SquareMetres;
-use yepiao_store::ids::CommunityId;
 pub use yepiao_store::owners::official_totals::OfficialTotals;
 use yepiao_store::owners::{official_totals, roll};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::guards;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::rolls::version::{Version, latest, lock_latest_version, read_totals};
-use crate::{CommunityAccess, Context, Error, Explanation, Refusal, Result};
+use crate::{CommunityAccess, Explanation};
 
 /// Official documents often round the total, so a difference below 1 m² is ignored.
 const AREA_ROUNDING: u64 = 100;

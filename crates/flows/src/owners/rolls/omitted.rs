@@ -7,12 +7,11 @@
 use std::collections::{HashMap, HashSet};
 
 use yepiao_assembly::roll_import::{Field, Preview, Repair};
-use yepiao_election::roll::UnitAddress;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::owners::rolls::registrations::{includes_all, is_same_person};
 use crate::owners::rolls::version::Version;
-use crate::{Context, Result};
 
 /// The fields of a unit for which the importer has a default.
 const OPTIONAL_FIELDS: [Field; 3] = [Field::Use, Field::AreaBasis, Field::Developer];

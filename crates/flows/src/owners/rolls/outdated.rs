@@ -6,16 +6,15 @@
 
 use std::collections::HashMap;
 
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 use yepiao_store::owners::{claim, roll};
 
+use crate::InvalidField;
+use crate::base::prelude::*;
 use crate::base::vault::Vault;
 use crate::owners::rolls::content::{Unit, UnitContent};
 use crate::owners::rolls::registrations::{Registration, is_made_by};
 use crate::owners::rolls::version::Version;
-use crate::{Context, Error, InvalidField, Refusal, Result};
 
 /// What a registration or a change by staff did to a flat. `None` means that the flat was not on
 /// the roll.

@@ -7,19 +7,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::roll::{Finding, MaskedVoter, masked_name};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{AccountId, CommunityId, OwnerId, RollId};
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll_overlap::{self, OverlapDecisionRow};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::base::cache::{Cache, Cached};
-use crate::base::{expiry, fields};
+use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::ROLL_LOADS;
 use crate::owners::rolls::version::{self, StoredRoll};
-use crate::{CommunityAccess, Context, Error, Result, ResultExt as _, StorageLocation};
 
 const REASON_COLUMN: &str = "roll_overlaps.reason";
 

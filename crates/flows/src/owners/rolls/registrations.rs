@@ -4,17 +4,15 @@ use std::collections::HashMap;
 
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::claim::{self, Claim};
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 use yepiao_store::upkeep::erasure;
 
+use crate::base::prelude::*;
 use crate::owners::claims;
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::owners::rolls::version::Version;
-use crate::{Context, Result};
 
 /// A confirmed claim or a correction that changed the owners of a unit which is still on the roll.
 pub(crate) struct Registration {

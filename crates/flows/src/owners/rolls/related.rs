@@ -6,14 +6,13 @@
 //!   has, not on how many. So one other unit of each kind stands for all of them, even if the
 //!   developer has thousands.
 
-use yepiao_election::roll::{Counting, UnitAddress};
-use yepiao_store::ids::UnitId;
+use yepiao_election::roll::Counting;
 use yepiao_store::owners::roll_unit;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::lookup::{self, Search, UnitKind, derive_voter_key};
 use crate::owners::rolls::version::Version;
-use crate::{Context, Refusal, Result};
 
 /// Loads the unit of `base` at this address, and those that are related to it or to `new`, which
 /// replaces it. Returns `None` while the roll is not indexed.

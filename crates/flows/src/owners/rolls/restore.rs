@@ -3,17 +3,17 @@
 //! A restore keeps the registrations that were confirmed after that version, as an import does.
 //! Their owners hold a receipt, so only undoing the claim, which tells them, takes one back.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::roll::Change;
 use yepiao_store::base::stored_bytes::UNIT_BYTES;
-use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{claim, roll};
 use yepiao_store::voting::poll;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
+use crate::base::expiry;
 use crate::base::files::room::{self, Allowance};
-use crate::base::{expiry, fields};
+use crate::base::prelude::*;
 use crate::owners::phone_changes::{Cause, PhoneUpdate};
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;
@@ -25,7 +25,6 @@ use crate::owners::rolls::kept::{KeptUnit, carry_registrations};
 use crate::owners::rolls::registrations::{self, Registration, is_made_by};
 use crate::owners::rolls::unknown;
 use crate::owners::rolls::version::{Version, latest, load_roll, lock_latest_version};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// A restoration that is computed, but not written yet.
 pub struct PreparedRestoration {

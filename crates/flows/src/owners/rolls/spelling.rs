@@ -10,19 +10,18 @@ use yepiao_assembly::english::english_flat;
 use yepiao_assembly::roll_import::{Preview, is_implausible_address};
 use yepiao_assembly::spelling::address::{self, Site};
 use yepiao_assembly::spelling::listed;
-use yepiao_election::roll::{UnitAddress, UnitUse};
+use yepiao_election::roll::UnitUse;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 
+use crate::InvalidField;
 use crate::accounts::buildings::list_building_names;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::MAX_LISTED_UNITS;
 use crate::owners::rolls::flats::{list_flats, list_same_doors};
 use crate::owners::rolls::registrations::filter_by_names;
 use crate::owners::rolls::version::Version;
-use crate::{Context, Error, InvalidField, Refusal, Result};
 
 /// Normalizes an address to the spelling of the newest roll version, even if the unit does not
 /// exist there.

@@ -6,12 +6,10 @@
 
 use yepiao_assembly::roll_import::single::OwnerCells;
 use yepiao_assembly::roll_import::{RowCode, typed};
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::{roll, roll_unit};
-use zeroize::Zeroizing;
 
-use crate::base::fields;
+use crate::CommunityAccess;
+use crate::base::prelude::*;
 use crate::owners::phone_changes::{self, Cause, NumberChange};
 use crate::owners::rolls::amend::{Amendment, UnitChange, amend};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
@@ -21,7 +19,6 @@ use crate::owners::rolls::spelling::{check_new_flat, resolve_address};
 use crate::owners::rolls::units::{self, UnitSummary};
 use crate::owners::rolls::version::{latest, lock_latest_version};
 use crate::owners::rolls::{lookup, outdated, token_limits};
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// The reason that is stored with each version that a client makes.
 const REASON: &str = "通过接口同步";

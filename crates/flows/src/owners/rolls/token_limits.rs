@@ -8,18 +8,17 @@
 
 use std::collections::HashSet;
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::Member;
 use yepiao_assembly::term::ownership::Holder;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_unit;
 use yepiao_store::voting::poll;
 
+use crate::InvalidField;
 use crate::accounts::{committee, program_tokens};
+use crate::base::prelude::*;
 use crate::owners::phone_changes::{self, PhoneUpdate};
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::{Difference, MAX_LISTED_UNITS};
@@ -27,7 +26,6 @@ use crate::owners::rolls::holders::to_owned_unit;
 use crate::owners::rolls::lookup;
 use crate::owners::rolls::outdated::Histories;
 use crate::owners::rolls::version::Version;
-use crate::{Context, InvalidField, Refusal, Result};
 
 /// Number of flats whose history is held in memory at once.
 const BATCH_SIZE: usize = 500;

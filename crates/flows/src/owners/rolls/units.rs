@@ -1,19 +1,16 @@
 //! Shows staff the units of the newest roll version: lists with masked names, and the full data of
 //! a single unit.
 
-use yepiao_election::roll::{IdentityKind, UnitAddress, UnitUse, masked_name};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{CommunityId, UnitId};
+use yepiao_election::roll::{IdentityKind, UnitUse, masked_name};
 use yepiao_store::owners::roll_unit::{self, UnitRow};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action, LookupPurpose};
 use crate::accounts::buildings::normalize_buildings;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::phone_changes;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::{contact, unknown};
-use crate::{CommunityAccess, Context, Error, Permission, Result};
+use crate::{CommunityAccess, Permission};
 
 /// A unit in a list.
 pub struct UnitSummary {

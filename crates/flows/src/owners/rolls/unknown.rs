@@ -6,12 +6,11 @@
 
 use std::collections::HashSet;
 
-use yepiao_election::roll::{self, Change, MaskedRoll, Roll, UnitAddress, Voter};
-use yepiao_store::ids::CommunityId;
+use yepiao_election::roll::{self, Change, MaskedRoll, Roll, Voter};
 use yepiao_store::owners::roll_unit;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
-use crate::{Context, Result};
 
 /// Visitors can cause [`is_mostly_nameless`], so it reads only this many units.
 const SAMPLE_SIZE: i64 = 100;

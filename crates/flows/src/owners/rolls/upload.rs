@@ -4,22 +4,16 @@ use serde_json::Value;
 use yepiao_assembly::roll_import::{
     self, Book, Bound, Field, ImportRefusal, Layout, Mapping, describe_missing_columns, recognise,
 };
-use yepiao_crypto::hash::Digest;
-use yepiao_store::TimeDelta;
-use yepiao_store::ids::ImportId;
 use yepiao_store::owners::roll_import::{self as stored_import, Import, ImportStatus};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
-use crate::base::column;
 use crate::base::files::room::{self, Allowance};
+use crate::base::prelude::*;
 use crate::owners::rolls::import::{
     CELLS_COLUMN, DECISIONS_COLUMN, MAPPING_COLUMN, counting_rule_and_today,
 };
 use crate::owners::rolls::version::latest;
-use crate::{
-    CommunityAccess, Context, Error, Explanation, Refusal, Result, ResultExt as _, StorageLocation,
-};
+use crate::{CommunityAccess, Explanation};
 
 const MAX_OPEN_IMPORTS: usize = 20;
 /// An API token stops sooner, so that it cannot keep staff from starting an import.

@@ -5,29 +5,24 @@ use std::sync::Arc;
 
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::jcs::to_jcs;
 use yepiao_election::package::{Part, extent_covers};
-use yepiao_election::roll::{Change, HolderRow, MaskedRoll, Roll, SALT_BYTES, UnitAddress};
+use yepiao_election::roll::{Change, HolderRow, MaskedRoll, Roll, SALT_BYTES};
 use yepiao_election::weight::Weight;
 use yepiao_store::StoreError;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 pub use yepiao_store::owners::roll::Version;
 use yepiao_store::owners::{roll, roll_unit};
-use zeroize::Zeroizing;
 
-use crate::base::{column, expiry};
+use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::checksum::Checksum;
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::VersionTotals;
 use crate::owners::rolls::voting_names::load_differing;
 use crate::owners::rolls::{token_limits, unknown};
-use crate::{
-    CommunityAccess, Context, Error, Faults, OptionExt, Result, ResultExt as _, StorageLocation,
-    inconsistent,
-};
+use crate::{CommunityAccess, Faults};
 
 pub(super) const SALT_COLUMN: &str = "rolls.salt";
 /// Column in which the reason of an amendment is encrypted.

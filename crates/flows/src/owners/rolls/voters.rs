@@ -5,15 +5,14 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use yepiao_election::roll::{Change, MaskedVoter};
-use yepiao_store::ids::RollId;
 use yepiao_store::owners::roll;
-use zeroize::Zeroizing;
 
 use crate::base::cache::{Cache, Cached};
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::{MaskedList, ROLL_LOADS, SHORT_TEXT_BYTES};
 use crate::owners::rolls::version;
-use crate::{CommunityAccess, Context, Error, Permission, Result};
+use crate::{CommunityAccess, Permission};
 
 pub struct VoterSummary {
     /// The voter as published, with masked names.

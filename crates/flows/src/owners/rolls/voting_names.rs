@@ -2,14 +2,13 @@
 
 use std::collections::HashMap;
 
-use yepiao_election::roll::{DeveloperHolding, UnitAddress};
-use yepiao_store::ids::{CommunityId, RollId};
+use yepiao_election::roll::DeveloperHolding;
 use yepiao_store::owners::{roll, roll_unit};
 
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::owners::rolls::registrations::{filter_by_names, includes};
-use crate::{Context, Error, Result};
 
 impl UnitContent {
     /// Lists the known, living owners. The buyer of an undelivered flat has no vote yet.

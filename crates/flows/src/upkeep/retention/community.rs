@@ -3,19 +3,17 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_assembly::course::Phase;
 use yepiao_store as store;
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{
     account, community, invitation, membership, office, program_token, session,
 };
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::upkeep::{erasure, wipe};
 use yepiao_store::voting::poll;
 
 use crate::accounts::audit::{self, Action};
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 /// The result of a request to erase a community.
 #[derive(Debug)]

@@ -11,32 +11,30 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use yepiao_assembly::list::Purpose;
+use yepiao_store::StoreError;
 use yepiao_store::accounts::community;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::{issue, named_list};
-use yepiao_store::ids::{
-    ClaimId, CommunityId, FileId, ImportId, IssueId, NamedListId, PollId, RollId,
-};
 use yepiao_store::owners::{claim, roll, roll_import};
 pub use yepiao_store::upkeep::erasure::Kind;
 use yepiao_store::upkeep::erasure::{self, Erasure};
 use yepiao_store::upkeep::{task, wipe};
 use yepiao_store::voting::{poll, voter};
-use yepiao_store::{StoreError, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{community_rules, idempotency, known_browsers, sign_in_log};
 use crate::base::expiry::{
     ERASURE_NOTICE_DAYS, IMPORT_RETENTION_DAYS, LIST_RETENTION_YEARS, ROLL_RETENTION_YEARS,
     add_days, add_years,
 };
+use crate::base::prelude::*;
 use crate::governance::petitions::supervision::may_read_names;
 use crate::governance::{issues, lists, petitions, take_downs};
 use crate::owners::{claims, codes, identity_checks, rolls};
 use crate::upkeep::retention::{id_photos, unused_annexes};
 use crate::voting::convening::{annexes, polls};
 use crate::voting::results::{disclosure, objections};
-use crate::{CommunityAccess, Context, Result};
 
 /// The erasure work that is due now in a community.
 #[derive(Default)]

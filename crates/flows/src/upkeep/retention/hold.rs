@@ -1,16 +1,14 @@
 //! A hold stops all erasure in a community during a dispute. The dispute may be with the committee,
 //! so only a supervisor can change or lift a supervisor's hold.
 
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::upkeep::erasure::{self, LegalHold};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::governance::petitions::supervision;
 use crate::upkeep::retention::erasure::process_erasures;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 const HOLD_REASON_COLUMN: &str = "erasure_holds.reason";
 

@@ -3,13 +3,10 @@
 
 use std::collections::HashSet;
 
-use yepiao_store::TimeDelta;
-use yepiao_store::ids::{CommunityId, FileId};
-
 use crate::base::limits::UNUSED_ANNEX_DAYS;
+use crate::base::prelude::*;
 use crate::governance::take_downs::files;
 use crate::voting::convening::annexes;
-use crate::{Context, Result};
 
 const UNUSED_ANNEX_LIFETIME: TimeDelta = TimeDelta::days(UNUSED_ANNEX_DAYS);
 

@@ -1,20 +1,19 @@
 //! Gathers the details that staff need when an owner visits the office. These are the flat's voting
 //! weight, its registrations, and its slip and paper ballots in each running poll.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::log::opening::Maker;
-use yepiao_election::roll::{MaskedVoter, UnitAddress};
-use yepiao_store::ids::RollId;
+use yepiao_election::roll::MaskedVoter;
 use yepiao_store::owners::claim::{self, Claim};
 use yepiao_store::upkeep::task;
 use yepiao_store::voting::voter;
 
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::owners::rolls::units::{self, UnitSummary};
 use crate::voting::balloting::opening::deliveries::{self, SlipSummary};
 use crate::voting::balloting::paper::{self, PaperSummary};
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Permission, Result};
+use crate::{CommunityAccess, Permission};
 
 /// Maximum number of polls in a flat's overview.
 const MAX_POLLS: i64 = 20;

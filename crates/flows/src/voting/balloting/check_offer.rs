@@ -1,6 +1,5 @@
 //! Decides which polls accept advance identity checks, and tells owners how to get one.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::channels::approval::Method;
@@ -8,18 +7,17 @@ use yepiao_election::log::opening::Maker;
 use yepiao_election::rules::Identification;
 use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::{poll, poll_staff, voter};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::offices;
 use crate::accounts::roles::{self, Role};
+use crate::base::prelude::*;
 use crate::owners::identity_checks::VALID_FOR;
 use crate::owners::rolls;
 use crate::voting::balloting::casting::independence;
 use crate::voting::convening::polls::{Contact, Poll, contact};
-use crate::{CommunityAccess, Context, Error, Result};
 
 const MAX_NAMED_WITNESSES: usize = 4;
 /// Photos stop this long before voting ends, so that every one can be reviewed and disputed in time.

@@ -2,20 +2,16 @@
 //! can end a vote by confirming a clock that is ahead, but they cannot return to the true time
 //! without confirming that too.
 
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
 use yepiao_election::disclosure;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::{log as logs, poll};
 
 use crate::accounts::audit::Action;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::seals;
 use crate::voting::convening::log;
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{Context, OptionExt, Result};
 
 #[derive(Serialize, Deserialize)]
 struct EarlyEnd {

@@ -5,14 +5,11 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::weight::Weight;
-use yepiao_store::Timestamp;
 use yepiao_store::voting::objection::{self, FindingRow, Objection, ObjectionTopic};
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 pub(crate) const VOTERS_COLUMN: &str = "objections.named_voters";
 

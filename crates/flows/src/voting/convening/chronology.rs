@@ -3,16 +3,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use serde::Deserialize;
-use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::audit as audit_rows;
-use yepiao_store::ids::NoticeId;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::accounts::audit::Action;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 /// The position of an entry in the community's audit log.
 pub(crate) type Position = i64;

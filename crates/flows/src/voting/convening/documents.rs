@@ -8,14 +8,11 @@ use yepiao_assembly::filing::holds;
 use yepiao_store::accounts::{account, audit as audit_rows};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::duty;
-use yepiao_store::ids::{AccountId, FileId, PollId};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::Action;
-use crate::base::column;
 use crate::base::files::{self, Kind, Owner};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 /// The folder for photos taken when the ballot boxes are opened.
 pub const BALLOT_BOX_FOLDER: &str = "boxes";

@@ -1,17 +1,15 @@
 //! Stores staff notes about a poll. Memos are encrypted because they contain names.
 
-use serde::Serialize;
 use serde::de::DeserializeOwned;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{AccountId, MemoId, PollId};
 use yepiao_store::voting::memo;
 use yepiao_store::voting::memo::MemoKind;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::history::History;
 use crate::base::limits::MAX_MEMOS;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Refusal, Result, StorageLocation};
 
 const CONTENT_COLUMN: &str = "memos.content";
 

@@ -9,17 +9,16 @@
 
 use std::sync::Arc;
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::fund::{Cost, list_costs};
-use yepiao_election::roll::{Roll, UnitAddress, UnitUse, shares};
+use yepiao_election::roll::{Roll, UnitUse, shares};
 use yepiao_election::weight::sum_parts;
 
 use crate::base::cache::Cached;
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::{ROLL_LOADS, SHORT_TEXT_BYTES};
 use crate::owners::rolls;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Result};
 
 /// Every unit's share of each cost in a poll.
 #[derive(Debug)]

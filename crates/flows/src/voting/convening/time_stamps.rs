@@ -8,15 +8,12 @@ use std::ops::RangeInclusive;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use yepiao_crypto::hash::Digest;
-use yepiao_store::TimeDelta;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::count;
 use yepiao_store::voting::time_stamp::{self, StampRequest, StampedKind};
 
 use crate::accounts::rehearsal;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result, ResultExt as _};
 
 /// The minimum interval between timestamps for one board. Timestamps cost money, and there is no
 /// limit on how often staff can post.

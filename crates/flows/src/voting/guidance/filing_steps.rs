@@ -1,16 +1,14 @@
 //! Lists what still has to be done before a result is filed.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
-use yepiao_election::language::Text;
 
+use crate::base::prelude::*;
 use crate::voting::balloting::paper;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::convening::{documents, notice_records};
 use crate::voting::guidance::review;
 use crate::voting::reports::notices;
 use crate::voting::results::paper_count;
-use crate::{Context, Result};
 
 /// Lists the steps still needed for filing, other than the checklist's documents. Each has a code
 /// and a Chinese and English text.

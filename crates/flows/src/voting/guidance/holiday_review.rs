@@ -1,15 +1,13 @@
 //! Warns about long holidays and missing holiday tables while a poll's dates can still be changed.
 
-use jiff::civil::Date;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::finding::{Activity, Finding};
 use yepiao_assembly::plan::{History, Planner, Stage, find_long_holiday};
 use yepiao_election::rules::{Calendar, Rules};
 
 use crate::accounts::community_rules::parse_rules;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{Meeting, Poll, add_missing_holidays};
 use crate::voting::guidance::review::{Concern, WarnedStep};
-use crate::{Context, Result};
 
 /// Checks the poll's plan. If `meeting` is given, its dates replace the suggested voting period.
 pub(super) fn find_holiday_concerns(

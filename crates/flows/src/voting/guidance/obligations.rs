@@ -4,19 +4,17 @@
 //!
 //! Blockers are found by running the step's own checks, so they cannot disagree with the step.
 
-use yepiao_assembly::course::{
-    Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook, Phase,
-};
+use yepiao_assembly::course::{Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook};
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::role::Role;
-use yepiao_store::ids::{PollId, RollId};
+use yepiao_store::TextEnum;
 use yepiao_store::upkeep::overview::{self, Preparations};
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper;
 use yepiao_store::voting::poll_step::StepAction;
-use yepiao_store::{TextEnum, TimeDelta, Timestamp};
 
 use crate::accounts::rehearsal::is_rehearsal;
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::closing;
@@ -25,7 +23,6 @@ use crate::voting::convening::polls::{self, Poll, RollFaults, RollOutline, notic
 use crate::voting::reports::notices::{self, RequiredNotice};
 use crate::voting::results::counting::{self, Progress};
 use crate::voting::results::rulings;
-use crate::{Context, Error, Refusal, Result};
 
 const HALF_HOUR: TimeDelta = TimeDelta::minutes(30);
 

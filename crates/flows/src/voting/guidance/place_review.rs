@@ -1,14 +1,13 @@
 //! Warns if the law of the community's place might not accept a poll.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::finding::Finding;
 use yepiao_assembly::place::BallotLaw;
 
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
 use crate::voting::guidance::review::{Concern, WarnedStep};
 use crate::voting::results::disclosure::caveats;
-use crate::{Context, Result};
 
 pub(super) fn find_place_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concern>> {
     let phase = poll.phase();

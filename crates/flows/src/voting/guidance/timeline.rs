@@ -1,13 +1,12 @@
 //! Builds a poll's timeline, which shows the states it has reached, the next step, what blocks that
 //! step and when it can be taken.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::plan::Voting;
 use yepiao_election::outcome::least_participation;
 use yepiao_election::weight::Weight;
 use yepiao_store::voting::poll_step::StepAction;
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::estimate::Estimate;
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::casting::turnout::{self, Turnout};
@@ -16,7 +15,7 @@ use crate::voting::convening::polls::{
 };
 use crate::voting::guidance::obligations::{CountProgress, Obligations, UpcomingStep};
 use crate::voting::guidance::review::{self, Concern, ReviewOptions};
-use crate::{CommunityAccess, Context, Permission, Result};
+use crate::{CommunityAccess, Permission};
 
 #[derive(Debug)]
 pub struct VotingProgress {

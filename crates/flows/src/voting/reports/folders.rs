@@ -1,14 +1,13 @@
 //! Decides who may view and change each folder of a poll's documents, and until when.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::{
     PLEDGES_FOLDER, ResultPart, SUMMARY_FOLDER, holds, list_keys, list_papers,
 };
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{FileId, MandateId};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::voting::balloting::mandates;
 use crate::voting::balloting::paper::{self, hand_out_lists};
 use crate::voting::convening::chronology;
@@ -18,7 +17,7 @@ use crate::voting::convening::documents::{
 use crate::voting::convening::polls::{LockedPoll, Poll};
 use crate::voting::reports::filing::{self, Revisions};
 use crate::voting::results::exact_figures;
-use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 /// An operation on a folder.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -3,19 +3,17 @@
 use std::sync::Arc;
 
 use yepiao_assembly::board::MAX_FIGURE;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::fund::{Cost, Yuan, list_costs};
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{CommunityId, PollId};
 
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::ROLL_LOADS;
 use crate::owners::rolls;
 use crate::voting::convening::polls::signed_result::Verdict;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::convening::shares::ShareTable;
 use crate::voting::results::counting;
-use crate::{Context, Error, Refusal, Result};
 
 /// Returns the cost of an approved proposal or winning option, once the result is final.
 pub(crate) fn find_approved_cost(

@@ -2,14 +2,12 @@
 //!
 //! No ruling has annulled the later poll itself, so its result stays and gets a warning.
 
-use yepiao_election::language::Text;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_origin::Purpose;
 
 use crate::accounts::committee;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::{counting, repeat, ties};
-use crate::{Context, Result};
 
 const SECOND_ROUND: Text = [
     "的结果已经撤销或更正，本次表决是接着它办的",

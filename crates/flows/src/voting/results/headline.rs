@@ -3,13 +3,12 @@
 
 use yepiao_assembly::caveat::Caveat;
 use yepiao_election::disclosure::{Addendum, Disclosure, IncidentKind, Level};
-use yepiao_election::language::Text;
 
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::basis;
 use crate::voting::results::disclosure::caveats;
 use crate::voting::results::rulings::{self, Awaited, RulingKind, RulingState};
-use crate::{Context, Result};
 
 const AWAITS_RULING: Text = ["结果有疑问，暂不生效", "The result is in doubt and on hold"];
 const AWAITS_RECOUNT: Text = ["正在重新计票，结果未定", "A recount is under way"];

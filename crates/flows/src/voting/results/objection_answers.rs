@@ -2,21 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::{Weight, checked_sum};
 use yepiao_store::voting::objection::{
     self, FindingRow, Objection, ObjectionDecision, ObjectionTopic,
 };
 use yepiao_store::voting::voter;
 
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::voting::balloting::findings::{
     Finding, VOTERS_COLUMN, is_after_announcement, read_disputed,
 };
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::objections::{self, Answer};
 use crate::voting::results::{disclosure, paper_count, rulings};
-use crate::{Context, FieldError, Refusal, Result};
 
 const MAX_NAMED_VOTERS: usize = 1_000;
 

@@ -9,19 +9,16 @@
 //! longer change the roll or the lists. If it is upheld, its
 //! [finding](crate::voting::balloting::findings) says which votes are in doubt.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::mention::Person;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::TextEnum;
-use yepiao_store::ids::{ObjectionId, PollId};
 use yepiao_store::owners::raiser::{self, StatementKind};
 use yepiao_store::voting::objection::{self, Objection, ObjectionTopic};
 
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::base::statement::{
     self, DUPLICATE_CHECK_LIMIT, Locations, MAX_SUMMARY_LEN, MAX_TEXT_LEN, MAX_UNANSWERED,
     Objector, Statement,
@@ -33,10 +30,7 @@ use crate::voting::balloting::findings;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::objection_answers;
 use crate::voting::results::rulings::oversight;
-use crate::{
-    CommunityAccess, Context, Error, FieldError, InvalidField, OptionExt, Refusal, Result,
-    StorageLocation,
-};
+use crate::{CommunityAccess, InvalidField};
 
 /// The column that stores the objector's encrypted name and contact data.
 const PERSON_COLUMN: &str = "objections.person";

@@ -1,13 +1,12 @@
 //! Works out when a poll's legal periods really began and ended. The timetable only says when they
 //! should end, and a step's time only says when somebody pressed a button.
 
-use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::course::LegalPeriod;
 use yepiao_assembly::notice::Window;
-use yepiao_store::Timestamp;
 
+use crate::base::prelude::*;
 use crate::voting::convening::notice_records;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Result};
 
 pub struct ActualPeriod {
     pub period: LegalPeriod,

@@ -4,22 +4,20 @@
 //! A repeat that begins here is linked to its original. Staff can also create one by hand, and
 //! releases up to 0.6.0 stored no link, so an unlinked poll is recognised by its question and date.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_origin::Purpose;
 
-use crate::base::column;
+use crate::CommunityAccess;
+use crate::base::prelude::*;
 use crate::voting::balloting::team;
 use crate::voting::convening::nominations;
 use crate::voting::convening::polls::{self, NewItem, Poll, PollContent};
 use crate::voting::results::{next_vote, rulings, ties};
-use crate::{CommunityAccess, Context, Error, Result};
 
 /// Whether a poll's undecided items can be put to a new vote.
 #[derive(Debug, PartialEq, Eq)]

@@ -5,23 +5,19 @@ mod forms;
 mod proceedings;
 mod result;
 
-use serde::Deserialize;
-use utoipa::ToSchema;
 use yepiao_election::outcome::Subject;
 use yepiao_flows::accounts::access::{self, CommunityAccess};
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::convening::polls::{self, Poll};
-use yepiao_flows::{Context, Error, Permission};
-use yepiao_server::http::reply;
+use yepiao_server::Callers;
+use yepiao_server::prelude::*;
 use yepiao_server::render::print::Document;
 use yepiao_server::render::print::frame::Frame;
 use yepiao_server::render::print::notice_data::render_poster;
 use yepiao_server::render::print::report::Report;
 use yepiao_server::state::service::Service;
-use yepiao_server::{Access, Answer, Callers, PathParams, Router, StaffCall, add_routes};
 use yepiao_store::Timestamp;
-use yepiao_store::ids::{CommunityId, PollId};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, "filing", {

@@ -3,20 +3,19 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use yepiao_election::language::Text;
 use yepiao_election::roll::{Identity, IdentityKind};
-use yepiao_store::ids::{OwnerId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_namesake;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::{NewVersion, RemovalLimit, create_version};
 use crate::owners::rolls::namesakes::{Namesake, Question, StoredAnswers, search};
 use crate::owners::rolls::version::{self, Version};
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 const MAX_ANSWERS: usize = 200;
 

@@ -15,13 +15,12 @@ use std::collections::HashMap;
 pub use answer::{Answer, Verdict, save_answers};
 pub use search::{Namesake, Question};
 use yepiao_election::package::{Part, extent_covers};
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_store::owners::{roll, roll_namesake};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::owners::rolls::{contact, version};
-use crate::{CommunityAccess, Context, Error, Result};
 
 /// The id of the last answer about each right holder.
 struct StoredAnswers(HashMap<OwnerId, String>);

@@ -4,16 +4,15 @@ use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use yepiao_assembly::spelling::name;
-use yepiao_election::roll::{Counting, DeveloperHolding, Identity, UnitAddress};
-use yepiao_store::ids::{CommunityId, OwnerId};
+use yepiao_election::roll::{Counting, DeveloperHolding, Identity};
 
 use crate::base::cache::{Cache, Cached};
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::base::vault::Vault;
 use crate::owners::masked_lists::ROLL_LOADS;
 use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::version::Version;
-use crate::{Context, Result};
 
 /// Approximate memory needed for a unit's address and its owner's name and key.
 const BYTES_PER_UNIT: usize = 512;

@@ -3,13 +3,12 @@
 use std::collections::{HashMap, HashSet};
 
 use yepiao_assembly::spelling::name;
-use yepiao_store::ids::OwnerId;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::contact::{self, NumbersByHolder};
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::namesakes::{Namesake, Question};
 use crate::owners::rolls::version::Version;
-use crate::{Context, Result};
 
 /// A couple may share a number. One under more names is an agent's or an office's, and says nothing
 /// about who the owner is.

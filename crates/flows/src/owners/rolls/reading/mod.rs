@@ -8,21 +8,18 @@ mod messages;
 
 use std::collections::BTreeMap;
 
-use jiff::civil::Date;
 use yepiao_assembly::roll_import::single::{
     self, Objection, OwnerCells, OwnerReading, ReadOwner, UnitCells,
 };
 use yepiao_assembly::roll_import::{Field, RowCode, UNKNOWN_OWNER, typed};
-use yepiao_election::language::Text;
-use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
-use yepiao_store::ids::CommunityId;
+use yepiao_election::roll::{AreaBasis, UnitUse};
 use yepiao_store::owners::roll_unit;
 
 use crate::accounts::{communities, program_tokens};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::rolls::content::{Death, Owner, Unit, UnitContent};
 use crate::owners::rolls::registrations::{Person, find_listed, includes_all};
-use crate::{CommunityAccess, Context, Error, FieldError, InvalidField, Refusal, Result};
+use crate::{CommunityAccess, InvalidField};
 
 /// Maximum number of a flat's owners, unless an import has given it more.
 const MAX_OWNERS: usize = 50;

@@ -5,14 +5,13 @@
 use yepiao_election::channels::approval::{Approvals, IN_ADVANCE, Link, Method};
 use yepiao_election::rules::Identification;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{ClaimId, CommunityId, IdentityCheckId, PollId};
 use yepiao_store::owners::enrolment::{self, OpenedBallot};
 use yepiao_store::owners::{check_request, identity_check};
 use yepiao_store::voting::cast_session::CastSession;
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles::{self, Role};
+use crate::base::prelude::*;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::claims::{Proof, keys};
 use crate::owners::identity_checks::requests::{self, WaitingRequest};
@@ -28,7 +27,7 @@ use crate::voting::balloting::check_offer;
 use crate::voting::balloting::enrolments::{link, review};
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 /// An action that a witness can take on a request.
 #[derive(Clone, Copy)]

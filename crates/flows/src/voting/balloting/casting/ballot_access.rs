@@ -4,11 +4,10 @@
 use std::collections::HashMap;
 
 use yepiao_election::package::extent_covers;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{AccountId, CommunityId, OwnerId};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::voter::Voter;
 
+use crate::base::prelude::*;
 use crate::owners::identity_checks::{BallotAccess, Check, VALID_FOR};
 use crate::owners::pass::Owner;
 use crate::owners::rolls::lookup::VoterCriteria;
@@ -16,7 +15,6 @@ use crate::voting::balloting::casting::holders::{self, ExpectedOwners, Household
 use crate::voting::balloting::casting::independence::{self, WitnessRules};
 use crate::voting::balloting::{check_offer, late_owners};
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Refusal, Result};
 
 /// Whether a check was made for one of the voter's flats or right holders. It uses the key that the
 /// owner had at the check, so an ID number that was added later opens no other ballot.

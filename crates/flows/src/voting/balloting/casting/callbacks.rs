@@ -1,23 +1,20 @@
 //! Stores the phone numbers and addresses that absent owners leave with a
 //! [request](super::requests). Anybody can leave one, so staff first check who is asking.
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::channels::approval::Method;
 use yepiao_store::TextEnum as _;
-use yepiao_store::ids::{PollId, VoterRequestId};
 use yepiao_store::voting::voter;
 use yepiao_store::voting::voter_request::{self, VoterRequest};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::balloting::casting::holders;
 use crate::voting::balloting::casting::requests::{self, RequestKind, Way, accepts_requests};
 use crate::voting::balloting::check_offer;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result, StorageLocation};
 
 const CALLBACKS_COLUMN: &str = "voter_requests.callbacks";
 /// Maximum number of phone numbers that can be left with one request.

@@ -6,22 +6,20 @@ use std::collections::{BTreeMap, HashMap};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::group::Encoding;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::Channel;
 use yepiao_election::log::leaf::Leaf;
 use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
-use yepiao_store::ids::{CastSessionId, MandateId, PollId};
 use yepiao_store::voting::cast_session::{self, CastSession, SessionWithStatus};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::{ballot, mandate, poll};
 
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::{CastingPoll, notify_voters};
 use crate::voting::balloting::mandates;
 use crate::voting::convening::log;
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::log::continuity::WrittenHead;
-use crate::{Context, Error, OptionExt, Refusal, Result, ResultExt as _};
 
 /// A ballot that was submitted with a voting session's token.
 pub struct IncomingBallot {

@@ -5,17 +5,15 @@
 //! voted.
 
 use yepiao_election::channels::line::{Channel, minute};
-use yepiao_election::roll::{MaskedVoter, UnitAddress};
+use yepiao_election::roll::MaskedVoter;
 use yepiao_election::rules::Identification;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{ballot, log as logs, paper, voter};
 
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::participants;
 use crate::voting::convening::log;
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Result};
 
 /// One of the flat's voters, with every ballot logged in their name.
 pub struct VoterCasts {

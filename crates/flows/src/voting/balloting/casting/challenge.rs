@@ -4,12 +4,10 @@
 
 use rand_core::Rng as _;
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::cast_session;
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::base::prelude::*;
 use crate::base::token;
-use crate::{Context, Error, Refusal, Result};
 
 /// How long a nonce is valid.
 const NONCE_TTL: TimeDelta = TimeDelta::minutes(2);

@@ -2,11 +2,11 @@
 //! kinds are accepted; the log records the kind with the ballot.
 
 use yepiao_election::rules::{Identification, RuleSet};
-use yepiao_store::TimeDelta;
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 
+use crate::base::prelude::*;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::voting::balloting::casting::session::{
     IdentifiedVoter, RENEWAL_PERIOD, load_active_session, require_identified,
@@ -14,7 +14,6 @@ use crate::voting::balloting::casting::session::{
 use crate::voting::balloting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::balloting::opening;
 use crate::voting::convening::log::attestation::Attestation;
-use crate::{Context, Refusal, Result};
 
 /// Maximum number of times that wrong pairing digits or ID digits can be entered in one session.
 pub(super) const MAX_ATTEMPTS: i64 = 5;

@@ -4,14 +4,11 @@
 use subtle::ConstantTimeEq as _;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::voter::{self, Voter};
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::owners::rolls::{self, Owner, Unit};
 use crate::voting::balloting::casting::holders::parse_holder_keys;
-use crate::{Context, Result};
 
 fn load_home_unit(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<Unit> {
     let list = voter::get_voter_list(ctx.conn, &voter.poll_id)?;

@@ -2,17 +2,16 @@
 
 use std::collections::hash_map::{Entry, HashMap};
 
-use yepiao_store::ids::AccountId;
 use yepiao_store::owners::identity_check::CheckRow;
 use yepiao_store::voting::voter;
 
 use crate::accounts::history::Histories;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, Span, TwoPeople};
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::slip_handlers::SlipHandlers;
 use crate::voting::balloting::team;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Error, Refusal, Result};
 
 /// Loads the witness of a stored check, with the name and links that they had at the time.
 pub(crate) fn identify_witness(

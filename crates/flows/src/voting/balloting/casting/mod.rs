@@ -46,23 +46,21 @@ use std::sync::Arc;
 
 pub use challenge::{Challenge, create_challenge};
 pub(crate) use notify::notify_voters;
-use yepiao_assembly::course::Phase;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line;
 use yepiao_election::credential::CredentialList;
 use yepiao_election::log::note::NoteSigner;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::parameters::Election;
 use yepiao_election::rules::RuleSet;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::log as logs;
 
+use crate::CommunityAccess;
 use crate::base::cache::Cached;
+use crate::base::prelude::*;
 use crate::voting::balloting::opening::{self, ParsedOpening};
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::convening::shares::{self, ShareTable};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _};
 
 /// The approximate size of a cached poll, excluding its voters. It covers the questions, rules,
 /// keys and the public key's precomputed table.

@@ -9,16 +9,13 @@
 use std::collections::HashSet;
 
 use yepiao_assembly::message::kind::Kind;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::voting::voter::Voter;
-use zeroize::Zeroizing;
 
+use crate::base::prelude::*;
 use crate::owners::messages::{self, NewMessage};
 use crate::owners::rolls::{self, SmsNumber};
 use crate::voting::balloting::casting::holders;
 use crate::voting::balloting::opening;
-use crate::{Context, InternalError, Result};
 
 /// Where messages for a voter go.
 enum Destination {

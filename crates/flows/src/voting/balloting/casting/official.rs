@@ -12,10 +12,9 @@
 use yepiao_election::rules::Identification;
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::voting::{cast_session, slip, voter};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::base::token;
 use crate::voting::balloting::casting::factor::{
     check_level_allowed, code_subject, confirm_session, load_voter,
@@ -24,7 +23,6 @@ use crate::voting::balloting::casting::session::load_active_session;
 use crate::voting::balloting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::polls;
-use crate::{Context, Error, Refusal, Result};
 
 /// Limits how many references one voter can request, across all sessions.
 const REFERENCE_LIMIT: RateLimit =

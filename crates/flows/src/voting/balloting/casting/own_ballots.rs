@@ -4,23 +4,18 @@
 //! A note stays the same when the owner votes again, so it reveals nothing that the chair does not
 //! already know.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::describe_deadline;
-use yepiao_election::language::Text;
 use yepiao_election::log::leaf::Entry;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Calendar;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::{ballot, poll, voter_request};
 
+use crate::base::prelude::*;
 use crate::owners::pass::Owner;
 use crate::voting::balloting::casting::holders::parse_holder_keys;
 use crate::voting::balloting::paper::list_replacements;
 use crate::voting::convening::log;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Error, Result, ResultExt as _};
 
 /// The phases in which an owner can still vote again or object.
 const SHOWN_PHASES: [Phase; 4] = [Phase::Open, Phase::Closed, Phase::Counted, Phase::Published];

@@ -26,24 +26,20 @@
 //! code, which states its purpose, and the confirmation of the ballot. An owner who receives
 //! neither would not receive a third message.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
-use yepiao_store::TimeDelta;
-use yepiao_store::ids::{CommunityId, PollId, SlipId};
 use yepiao_store::owners::code;
 use yepiao_store::voting::release::{self, CredentialSecret};
 use yepiao_store::voting::voter::{self, Voter};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::voting::balloting::casting::factor::{self, ID_DIGITS_LIMIT};
 use crate::voting::balloting::casting::{holders, id_digits};
 use crate::voting::balloting::opening::{slips, voters};
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, OptionExt, Refusal, Result};
 
 /// After a credential is released, a session can be started without another code for this long.
 /// This equals the lifetime of a code.

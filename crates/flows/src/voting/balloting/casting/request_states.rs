@@ -4,26 +4,22 @@
 //! has voted, because the chair can gain access to an owner's My Home page, and anyone can make a
 //! request for any flat.
 
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::{AccountId, CommunityId, DeliveryId, OwnerId, PollId, VoterRequestId};
+use yepiao_store::text_enum;
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 use yepiao_store::voting::{paper, poll_staff, slip_delivery, voter};
-use yepiao_store::{TimeDelta, Timestamp, text_enum};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::buildings::normalize_buildings;
 use crate::accounts::roles::Role;
 use crate::accounts::staff;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::owners::pass::{self, Owner};
 use crate::voting::balloting::casting::callbacks;
 use crate::voting::balloting::casting::requests::{self, RequestDetails, RequestKind, Way};
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Result};
 
 /// A ticket's lifetime, which is longer than any voting period.
 const TICKET_TTL: TimeDelta = TimeDelta::days(120);

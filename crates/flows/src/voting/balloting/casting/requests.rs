@@ -10,26 +10,22 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
 use yepiao_election::log::opening::Maker;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
-use yepiao_store::ids::{PollId, VoterRequestId};
+use yepiao_store::text_enum;
 use yepiao_store::voting::voter;
 pub use yepiao_store::voting::voter_request::RequestKind;
 use yepiao_store::voting::voter_request::{self, VoterRequest};
-use yepiao_store::{TimeDelta, Timestamp, text_enum};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::{messages, rolls};
 use crate::voting::balloting::casting::callbacks::{self, Callback};
 use crate::voting::balloting::casting::{CastingPoll, factor, session};
 use crate::voting::balloting::opening::{addresses, voters};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;

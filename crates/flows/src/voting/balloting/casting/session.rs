@@ -4,25 +4,20 @@
 
 use rand_core::Rng as _;
 use yepiao_crypto::group::Encoding;
-use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
 use yepiao_election::channels::approval::{Approvals, Link};
-use yepiao_election::language::Text;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::possession::Possession;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::{Identification, Revote};
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::{CastSessionId, SlipId};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::voter_request::{self, RequestKind};
 use yepiao_store::voting::{ballot, log as rows, slip};
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
-use crate::base::{column, token};
+use crate::base::prelude::*;
+use crate::base::token;
 use crate::owners::identity_checks::VALID_FOR;
 use crate::voting::balloting::casting::{CastingPoll, challenge, holders, own_ballots, remote};
 use crate::voting::balloting::enrolments;
@@ -31,7 +26,6 @@ use crate::voting::balloting::opening::{slip_origins, voters};
 use crate::voting::convening::log;
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::shares::VoterShare;
-use crate::{Context, Refusal, Result, ResultExt as _};
 
 /// Time allowed for completing the second factor.
 const SECOND_FACTOR_TIMEOUT: TimeDelta = TimeDelta::minutes(30);

@@ -7,13 +7,11 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::slip_delivery::{self, Delivery};
 use yepiao_store::voting::visit::{self, Outcome, Visit};
 
-use crate::{Context, Result};
+use crate::base::prelude::*;
 
 /// What has happened to one voter's slips.
 #[derive(Default)]

@@ -4,23 +4,21 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use jiff::civil::Date;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::outcome::least_participation;
 use yepiao_election::rules::{LiveTurnout, RuleSet};
 use yepiao_election::weight::Weight;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, TurnoutRow};
 use yepiao_store::voting::{home, voter};
 
+use crate::CommunityAccess;
 use crate::accounts::communities;
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::estimate::{self, Estimate};
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::casting::{CastingPoll, load_opened_poll};
 use crate::voting::balloting::doors::flats::Stairwell;
 use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, InternalError, OptionExt, Result, ResultExt as _};
 
 /// Number of leaves or voters read per query.
 const BATCH_SIZE: i64 = 2000;

@@ -6,15 +6,15 @@
 
 use subtle::ConstantTimeEq as _;
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::{PollId, SlipId};
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::Person;
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::factor::{
     MAX_ATTEMPTS, check_level_allowed, confirm_session,
 };
@@ -25,7 +25,6 @@ use crate::voting::balloting::opening;
 use crate::voting::balloting::opening::slips::{self, SlipLookup};
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::polls;
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Returns the flat and the names to compare with the document. The access is logged.
 pub fn look_up(

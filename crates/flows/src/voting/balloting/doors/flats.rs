@@ -2,13 +2,11 @@
 
 use std::collections::HashMap;
 
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::voter::{self, VoterAddresses};
 
-use crate::base::column;
+use crate::CommunityAccess;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// A building, and a stairwell in it.
 pub type Stairwell = (String, String);

@@ -13,14 +13,14 @@ pub mod visits;
 use std::collections::{BTreeSet, HashMap};
 
 use visits::Outcome;
-use yepiao_assembly::course::Phase;
+use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::account;
-use yepiao_store::ids::{AccountId, SlipId, VoterRequestId};
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 use yepiao_store::voting::{paper, visit};
-use yepiao_store::{TextEnum as _, Timestamp};
 
+use crate::CommunityAccess;
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::callbacks;
 use crate::voting::balloting::casting::request_states::{self, RequestState};
 use crate::voting::balloting::casting::requests::{self, RequestKind, Way};
@@ -29,7 +29,6 @@ use crate::voting::balloting::opening::deliveries::{
 };
 use crate::voting::balloting::opening::slips;
 use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Result};
 
 /// Number of households read per query.
 const BATCH_SIZE: i64 = 1000;

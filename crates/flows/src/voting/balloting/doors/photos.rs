@@ -5,17 +5,16 @@
 //! has already happened. The register then shows that the photo is missing.
 
 use yepiao_store::base::stored_bytes;
-use yepiao_store::ids::{CommunityId, VisitId};
 use yepiao_store::voting::visit;
 pub use yepiao_store::voting::visit::PhotoRule;
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::base::files::SanitisedFile;
 use crate::base::files::room::{self, Allowance};
+use crate::base::prelude::*;
 use crate::voting::balloting::opening::deliveries;
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Error, Result, StorageLocation};
 
 const PHOTO_COLUMN: &str = "door_photos.sealed";
 

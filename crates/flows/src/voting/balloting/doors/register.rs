@@ -3,15 +3,13 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use yepiao_assembly::course::Phase;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::voter::VoterSummary;
 use yepiao_store::voting::{paper, unreached};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::owners::rolls::{self, unknown};
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::doors::Household;
@@ -22,7 +20,6 @@ use crate::voting::balloting::late_owners;
 use crate::voting::balloting::opening::deliveries::Filter;
 use crate::voting::balloting::paper::hand_out_lists::{self, Citation};
 use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Result};
 
 /// One voter's row in the delivery register.
 pub struct RegisterRow {

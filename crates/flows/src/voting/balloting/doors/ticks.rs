@@ -7,16 +7,14 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::disclosure::Addendum;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::PollId;
+use yepiao_store::text_enum;
 use yepiao_store::voting::box_tick::{self, Tick};
 use yepiao_store::voting::{home, voter};
-use yepiao_store::{Timestamp, text_enum};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::owners::rolls::unknown;
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::doors::flats::{self, Flat};
@@ -25,7 +23,6 @@ use crate::voting::balloting::paper::balance::{self, BoxState};
 use crate::voting::balloting::paper::{closing, seals};
 use crate::voting::balloting::scales::Scales;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 text_enum! {
     pub enum TickStage { NoBoxes, BeforeVoting, Entering, BoxesOpened, BoxesEmptied }

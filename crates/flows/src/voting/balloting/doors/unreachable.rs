@@ -6,15 +6,13 @@
 use std::collections::{BTreeSet, HashMap};
 
 use yepiao_assembly::notice::Part;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
 
+use crate::base::prelude::*;
 use crate::voting::balloting::doors::Household;
 use crate::voting::balloting::doors::visits::Outcome;
 use crate::voting::balloting::opening::deliveries::State;
 use crate::voting::convening::notice_records;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 /// Maps each flat listed in a frozen notice to the time when that notice became posted at all
 /// places.

@@ -7,24 +7,19 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{DeliveryId, PollId, SlipId, VisitId};
 pub use yepiao_store::voting::visit::Outcome;
 use yepiao_store::voting::visit::{self as rows, Visit};
 use yepiao_store::voting::{paper, reminder, slip, voter};
 
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
 use crate::base::files::{SanitisedFile, room};
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::reminders;
 use crate::voting::balloting::casting::requests::{self, RequestKind};
 use crate::voting::balloting::doors::{Household, load, photos};
 use crate::voting::balloting::opening::deliveries::{self, CorrectionReason};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{
-    CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result, StorageLocation,
-};
+use crate::{CommunityAccess, Permission};
 
 const RECIPIENT_COLUMN: &str = "door_visits.recipient";
 const MAX_HOUSEHOLD_VISITS: i64 = 100;

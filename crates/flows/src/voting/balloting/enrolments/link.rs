@@ -3,19 +3,16 @@
 //! This takes two live approvals. A photo cannot be one of them, or a single insider could send a
 //! forged photo and invent the call.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::channels::approval::{Link, Method};
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::{ClaimId, PollId};
 use yepiao_store::owners::enrolment::{self, OpenedBallot};
 use yepiao_store::voting::slip;
 use yepiao_store::voting::voter::{self, Voter};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Person, TwoPeople};
+use crate::base::prelude::*;
 use crate::owners::claims::keys;
 use crate::owners::identity_checks::{self, Check};
 use crate::voting::balloting::casting::holders::Household;
@@ -24,7 +21,6 @@ use crate::voting::balloting::check_offer;
 use crate::voting::balloting::opening::slips::SlipLookup;
 use crate::voting::balloting::opening::{self, voters};
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, OptionExt as _, Refusal, Result};
 
 pub struct BallotLink {
     /// The flat to which the slip is addressed.

@@ -2,17 +2,16 @@
 
 use yepiao_election::channels::approval::Link;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::owners::enrolment::{self, Way};
 
 use crate::base::files::SanitisedFile;
+use crate::base::prelude::*;
 use crate::owners::claims::{self, photo};
 use crate::owners::identity_checks::Check;
 use crate::owners::pass::{self, IssuedPass};
 use crate::voting::balloting::check_offer::{self, CheckOffer};
 use crate::voting::balloting::enrolments::standing::{self, Standing};
-use crate::{Context, Refusal, Result};
 
 /// Refuses a way that could not lead to a ballot now.
 pub fn check_way(ctx: &mut Context<'_>, community: &CommunityId, way: Way) -> Result<()> {

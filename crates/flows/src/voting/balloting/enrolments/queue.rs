@@ -2,14 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::claim::ClaimStatus;
 use yepiao_store::owners::enrolment::{self, Unfinished, Way};
 use yepiao_store::owners::roll;
 use yepiao_store::upkeep::task;
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::base::prelude::*;
 use crate::owners::claims::{self, photo};
 use crate::owners::identity_checks::VALID_FOR;
 use crate::owners::pass::Owner;
@@ -17,7 +15,7 @@ use crate::owners::rolls::{Unit, voting_names};
 use crate::voting::balloting::enrolments::review;
 use crate::voting::balloting::enrolments::standing::{self, Stage, Standing};
 use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 /// Staff have a day to review a registration.
 const REVIEW_DUE: TimeDelta = TimeDelta::days(1);

@@ -4,13 +4,12 @@
 use std::collections::{BTreeSet, HashMap};
 
 use yepiao_election::channels::approval::Method;
-use yepiao_store::ids::{AccountId, ClaimId, CommunityId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, RejectionReason};
 use yepiao_store::owners::enrolment::{self, Enrolment, Way};
 
+use crate::base::prelude::*;
 use crate::owners::identity_checks::{self, Check};
 use crate::voting::balloting::casting::ballot_access;
-use crate::{Context, OptionExt as _, Refusal, Result};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stage {

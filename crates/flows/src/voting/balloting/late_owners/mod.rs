@@ -16,16 +16,12 @@ pub(crate) use proposals::{follow_roll, has_vote, request_review};
 pub use published::{Disclosure, list_disclosures};
 pub(crate) use published::{list_incidents, list_shown_names};
 pub use review::{Verdict, WaitingChange, list_reviews, list_waiting, review_change, review_claim};
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::spelling::name;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{LateOwnerId, PollId};
 use yepiao_store::owners::claim::{self, Claim};
 use yepiao_store::voting::late_owner::{self, LateOwner, LateOwnerState};
 
+use crate::base::prelude::*;
 use crate::owners::claims;
-use crate::{Context, Result, StorageLocation};
 
 const OWNER_CHANGE_COLUMN: &str = "late_owners.content";
 

@@ -3,23 +3,22 @@
 
 use std::collections::HashMap;
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::package::extent_covers;
-use yepiao_election::roll::{Counting, UnitAddress};
+use yepiao_election::roll::Counting;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{AccountId, CommunityId, LateOwnerId, PollId};
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
 use yepiao_store::owners::roll;
 use yepiao_store::voting::late_owner::{self, LateOwner, LateOwnerState};
 use yepiao_store::voting::poll;
 
+use crate::CommunityAccess;
+use crate::base::prelude::*;
 use crate::owners::claims;
 use crate::owners::rolls::{self, Unit, voting_names};
 use crate::voting::balloting::late_owners::{
     ChangeContent, OwnerChange, can_still_vote, group_by_unit, has_name, list_for_units,
 };
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Result};
 
 /// Who made which version of the roll.
 #[derive(Clone, Copy)]

@@ -9,20 +9,18 @@ mod record;
 mod votes;
 
 pub use record::{NewMandate, record, withdraw};
-use serde::{Deserialize, Serialize};
 pub(crate) use votes::{find_assisted_voters, find_for_envelope, unauthorised_weights};
-use yepiao_election::roll::UnitAddress;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::MandateId;
+use yepiao_store::text_enum;
 use yepiao_store::voting::mandate::{self, Mandate as Row};
 use yepiao_store::voting::voter;
-use yepiao_store::{Timestamp, text_enum};
 
+use crate::CommunityAccess;
 use crate::accounts::roles::Role;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper;
 use crate::voting::convening::documents;
 use crate::voting::convening::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 text_enum! {
     pub enum MandateState { ScanMissing, InForce, Expired, Used, Withdrawn }

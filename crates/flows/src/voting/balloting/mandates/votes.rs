@@ -3,19 +3,16 @@
 
 use std::collections::HashMap;
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::envelope::{Help, Note, Representation};
 use yepiao_election::weight::Weight;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{MandateId, PollId};
 use yepiao_store::voting::mandate;
 use yepiao_store::voting::mandate::MandateKind;
 
+use crate::base::prelude::*;
 use crate::voting::balloting::mandates::{
     Context, Mandate, Poll, Refusal, Terms, documents, folder_name,
 };
 use crate::voting::balloting::paper::{EnvelopeVerdict, list_replacements};
-use crate::{OptionExt, Result, ResultExt as _};
 
 /// Returns the mandate, if any, that applies to a valid envelope received at `received_at`. If the
 /// voter has an agent, the teller must state who signed the envelope.

@@ -3,14 +3,11 @@
 
 use std::collections::HashMap;
 
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::voter::{self, VoterAddresses};
 
 use crate::base::cache::Cached;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::SHORT_TEXT_BYTES;
-use crate::{Context, Result};
 
 /// Maps each unit to the numbers of its voters.
 struct VotersByUnit(HashMap<UnitAddress, Vec<i64>>);

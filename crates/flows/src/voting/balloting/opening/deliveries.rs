@@ -8,24 +8,23 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
-use yepiao_election::roll::UnitAddress;
+use yepiao_assembly::course::CourseRefusal;
+use yepiao_store::StoreError;
 use yepiao_store::accounts::membership;
-use yepiao_store::ids::{AccountId, DeliveryId, MessageId, PollId};
 use yepiao_store::owners::message;
 use yepiao_store::voting::slip::{self, Slip, ValidSlip};
 use yepiao_store::voting::slip_delivery::{self as rows, Delivery, Retraction};
 pub use yepiao_store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
 use yepiao_store::voting::voter::{self, Voter, VoterSummary};
-use yepiao_store::{StoreError, TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles;
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::balloting::casting::requests::{self, RequestKind};
 use crate::voting::balloting::opening::slips;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 /// How far the deliverer's clock may be ahead of the server's.
 const MAX_CLOCK_SKEW: TimeDelta = TimeDelta::minutes(5);

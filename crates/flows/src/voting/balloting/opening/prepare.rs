@@ -1,10 +1,9 @@
 //! Prepares the opening, a statement that commits to everything decided before voting (protocol.md
 //! Part I section 4).
 
-use yepiao_assembly::course::{CourseRefusal, OpeningSummary, Phase};
+use yepiao_assembly::course::{CourseRefusal, OpeningSummary};
 use yepiao_crypto::ed25519::VerifyingKey;
 use yepiao_crypto::group::Encoding;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::credential::CredentialList;
 use yepiao_election::json;
 use yepiao_election::log::note::NoteKey;
@@ -14,23 +13,18 @@ use yepiao_election::package::Agenda;
 use yepiao_election::parameters::{Election, Parameters};
 use yepiao_election::rules::RuleSet;
 use yepiao_election::trustees::Trustees;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::opening::{self, CredentialFiles, Opening as Row};
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{timer, trustee, voter};
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::balloting::opening::service_key;
 use crate::voting::balloting::opening::voters::{self, CredentialSource, PreparedVoterList};
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{
-    CommunityAccess, Context, Error, Explanation, FieldError, InternalError, OptionExt, Refusal,
-    Result, ResultExt as _, inconsistent,
-};
+use crate::{CommunityAccess, Explanation};
 
 /// Maximum length of a cosigner's name, in characters.
 const MAX_NAME_LEN: usize = 200;

@@ -3,27 +3,23 @@
 //! Each step runs exactly once, even with several instances or after a downtime: claiming the timer
 //! (one `UPDATE … RETURNING`) and running the step happen in the same transaction.
 
-use yepiao_assembly::course::{Action, Phase};
-use yepiao_crypto::hash::Digest;
+use yepiao_assembly::course::Action;
 use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::log::rules::Rules;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::timer::Timer;
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{opening, timer};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::base::prelude::*;
 use crate::voting::balloting::opening::prepare;
 use crate::voting::balloting::paper::closing;
 use crate::voting::convening::polls::{self, LockedPoll, Poll, WaiverReasons};
 use crate::voting::convening::time_stamps::{self, Subject};
 use crate::voting::convening::{log, nominations};
-use crate::{
-    CommunityAccess, Context, OptionExt, Refusal, Result, ResultExt as _, inconsistent, reactions,
-};
+use crate::{CommunityAccess, reactions};
 
 /// Maximum number of timers read in one batch.
 pub const BATCH_SIZE: usize = 32;

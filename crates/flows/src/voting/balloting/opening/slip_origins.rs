@@ -8,10 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use yepiao_election::log::opening::Opening;
 use yepiao_store::Connection;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{opening, slip_origin};
 
-use crate::{Context, Result, ResultExt as _};
+use crate::base::prelude::*;
 
 /// Records that slips with this address are being handed out.
 pub fn record(ctx: &mut Context<'_>, poll: &PollId, origin: &str) -> Result<()> {

@@ -8,27 +8,21 @@
 //! trustees need not trust this service. A stored message cannot be changed or replaced. To restart
 //! the ceremony, the chair appoints the trustees again.
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
-use yepiao_crypto::hash::Digest;
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::json;
-use yepiao_election::language::Text;
 use yepiao_election::participants::ceremony::{
     CeremonyFault, Certificates, MessageFault, Polynomials, Shape,
 };
 use yepiao_election::participants::custody::Step;
 use yepiao_election::trustees::{Item, Trustees};
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::trustee::{self, KeyCeremony, Message, TrusteeRow};
 use yepiao_store::voting::{opening, poll, team};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::{fields, token};
+use crate::base::prelude::*;
+use crate::base::token;
 use crate::voting::convening::polls::Poll;
-use crate::{
-    CommunityAccess, Context, Error, FieldError, InternalError, OptionExt, Refusal, Result,
-    ResultExt as _, inconsistent,
-};
 
 /// Maximum number of trustees in a poll. If there were more, some would probably be absent on the
 /// day of the count.

@@ -10,30 +10,25 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::prelude::*;
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_crypto::group::Point;
 use yepiao_election::credential::PrivateCredential;
 use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_election::participants::registrar::{self, Points, PointsFault, Voters};
-use yepiao_election::roll::{MaskedVoter, UnitAddress};
+use yepiao_election::roll::MaskedVoter;
 use yepiao_election::weight::Weight;
-use yepiao_store::ids::{OwnerId, PollId, VoterId};
 use yepiao_store::voting::opening;
 use yepiao_store::voting::voter::{self, Voter, VoterList};
-use yepiao_store::{StoreError, TextEnum, TimeDelta};
-use zeroize::Zeroizing;
+use yepiao_store::{StoreError, TextEnum};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::owners::{phone_changes, rolls};
 use crate::voting::balloting::late_owners;
 use crate::voting::balloting::opening::{slip_origins, slips};
 use crate::voting::convening::polls::Poll;
-use crate::{
-    CommunityAccess, Context, Error, FieldError, InternalError, OptionExt, Refusal, Result,
-    ResultExt as _, StorageLocation, inconsistent,
-};
 
 /// The column that stores the encrypted private credential.
 const CREDENTIAL_COLUMN: &str = "poll_voters.credential";

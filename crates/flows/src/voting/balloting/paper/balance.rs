@@ -7,11 +7,10 @@ use yepiao_election::envelope::Note;
 use yepiao_store::text_enum;
 use yepiao_store::voting::{envelope, paper};
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::seals::{self, BallotBox};
 use crate::voting::balloting::paper::{disputes, doubles};
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Refusal, Result};
 
 text_enum! {
     pub enum BoxState { Unconfirmed, Scanning, Balanced }

@@ -7,13 +7,13 @@
 
 use std::collections::HashMap;
 
-use serde::{Deserialize, Serialize};
-use yepiao_store::ids::PaperId;
 use yepiao_store::voting::envelope::{self, BoxScan};
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::receive::{
     Envelope, EnvelopeVerdict, check_acceptable, record_return,
 };
@@ -21,7 +21,6 @@ use crate::voting::balloting::paper::seals::{BallotBox, Statement};
 use crate::voting::balloting::paper::{MAX_ACTS, decrypt_serial, load_voter};
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Error, OptionExt, Result};
 
 /// A memo which records who signed an uncounted envelope, in case it is judged again.
 #[derive(Serialize, Deserialize)]

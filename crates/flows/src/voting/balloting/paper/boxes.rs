@@ -1,17 +1,14 @@
 //! The opening of the ballot boxes (开箱): when, where, with which witnesses, and whether the seals
 //! were intact.
 
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
-use yepiao_store::Timestamp;
 use yepiao_store::voting::memo::MemoKind;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::{balance, check_teller_or_chair, closing, wrong_phase_error};
 use crate::voting::convening::memos::{self, Memo, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Result};
 
 /// A record that ballot boxes were opened. It is immutable: further boxes and corrections are added
 /// as new records.

@@ -4,16 +4,14 @@
 //! Electronic voting still ends on time. The log's entries stay hidden until `close`, because they
 //! show who has not voted.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::log::leaf::{Entry, State};
 use yepiao_store::voting::log as logs;
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::{balance, disputes};
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{Context, Refusal, Result};
 
 /// How soon after voting the boxes should be emptied. The result discloses a longer delay.
 pub(super) const GRACE_PERIOD: TimeDelta = TimeDelta::hours(ENVELOPE_GRACE_HOURS);

@@ -8,19 +8,18 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-use yepiao_election::roll::UnitAddress;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::InvalidReason;
 
 use crate::accounts::audit::Action;
 use crate::accounts::two_people::{Person, TwoPeople};
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::receive::{Envelope, Verdict};
 use crate::voting::balloting::paper::{MAX_ACTS, check_teller_or_chair, closing, load_voter};
 use crate::voting::balloting::{findings, opening};
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Refusal, Result, reactions};
+use crate::{CommunityAccess, reactions};
 
 #[derive(Clone, Serialize, Deserialize)]
 pub enum Stage {

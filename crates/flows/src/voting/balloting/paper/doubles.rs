@@ -6,16 +6,14 @@
 
 use std::collections::BTreeSet;
 
-use serde::{Deserialize, Serialize};
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper, PaperReturn};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::accounts::history::load_name_at;
 use crate::accounts::two_people::{Person, TwoPeople};
+use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::receive::Envelope;
 use crate::voting::balloting::paper::reissue::is_superseded;
@@ -24,7 +22,6 @@ use crate::voting::balloting::paper::{
 };
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
 /// Somebody's statement about which of a voter's envelopes is genuine.
 #[derive(Clone, Serialize, Deserialize)]

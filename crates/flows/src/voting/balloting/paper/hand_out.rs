@@ -1,17 +1,14 @@
 //! Issues paper ballots: prints a stock of them, assigns them to voters, and records that a voter
 //! has received one.
 
-use yepiao_election::language::Text;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::{CommunityId, PaperId, PollId};
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles::Role;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::holders;
 use crate::voting::balloting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::balloting::opening;
@@ -21,7 +18,6 @@ use crate::voting::balloting::paper::{
     find, wrong_phase_error,
 };
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result, StorageLocation};
 
 /// Maximum number of papers that can be printed in one request.
 const MAX_PRINT_COUNT: u32 = 500;

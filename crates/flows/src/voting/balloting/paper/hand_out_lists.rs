@@ -4,22 +4,20 @@
 
 use std::collections::{HashMap, HashSet};
 
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
-use yepiao_store::Timestamp;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::balloting::paper::{MAX_ACTS, check_appointed, wrong_phase_error};
 use crate::voting::convening::documents;
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 pub(crate) const FOLDER_PREFIX: &str = "hand-out-";
 const CARRIERS: &[Role] = &[Role::Teller, Role::Canvasser];

@@ -38,23 +38,20 @@ pub(crate) use receive::Envelope;
 pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, count_own_outstanding, receive};
 pub(crate) use reissue::is_superseded;
 pub(crate) use replacement::list_replacements;
-use yepiao_assembly::course::{CourseRefusal, Phase};
-use yepiao_crypto::hash::Digest;
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::channels::approval::Approvals;
 use yepiao_election::channels::line::{Channel, Line, minute};
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
 
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
+use crate::base::prelude::*;
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{Poll, check_no_conflict};
-use crate::{
-    CommunityAccess, Context, Error, Permission, Refusal, Result, ResultExt as _, StorageLocation,
-};
+use crate::{CommunityAccess, Permission};
 
 const SERIAL_COLUMN: &str = "papers.serial";
 /// Maximum number of memos about single boxes, stairwells or envelopes. The usual limit would stop

@@ -2,18 +2,12 @@
 //! valid envelope counts, unless its replacement comes back too ([`reissue`]).
 
 use yepiao_assembly::ballot_kind::BallotKind;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::kind::Kind;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::minute;
 use yepiao_election::envelope::{LaterEntry, Note};
-use yepiao_election::language::Text;
 use yepiao_election::log::leaf::{Entry, Leaf};
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
-use yepiao_store::Timestamp;
 use yepiao_store::ids::Entity;
-use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::envelope::EnvelopeVerdict;
 use yepiao_store::voting::paper::{self, InvalidReason, PaperReturn, PaperStatus};
 use yepiao_store::voting::voter::Voter;
@@ -22,7 +16,7 @@ use yepiao_store::voting::{envelope as envelopes, log as logs};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::clock;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::reissue::{self, Rival};
 use crate::voting::balloting::paper::{
     check_teller, closing, find, load_voter, replacement, wrong_phase_error,
@@ -30,9 +24,7 @@ use crate::voting::balloting::paper::{
 use crate::voting::balloting::{casting, mandates, opening};
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{
-    CommunityAccess, Context, Error, OptionExt, Refusal, Result, ResultExt as _, write_error,
-};
+use crate::{CommunityAccess, write_error};
 
 /// Why the envelope is void; `None` if it is valid.
 pub(super) const fn void_reason(verdict: EnvelopeVerdict) -> Option<InvalidReason> {

@@ -1,18 +1,16 @@
 //! Lets a second person review rejected envelopes, and accept them until the log closes. The
 //! opposite mistake is handled by [`disputes`].
 
-use serde::{Deserialize, Serialize};
 use yepiao_election::envelope::LaterEntry;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper, PaperStatus};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
 use crate::accounts::history::load_name_at;
 use crate::accounts::two_people::TwoPeople;
+use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, is_late, record_return,
@@ -27,7 +25,6 @@ use crate::voting::balloting::paper::{
 use crate::voting::convening::log;
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Reversal {

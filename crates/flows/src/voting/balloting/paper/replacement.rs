@@ -7,19 +7,17 @@
 //! An envelope that is not replaced stays in the count and is disclosed as disputed. Staff can
 //! therefore not remove a vote just by upholding an objection.
 
-use serde::{Deserialize, Serialize};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::{self, InvalidReason};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::Action;
+use crate::base::prelude::*;
 use crate::voting::balloting::findings;
 use crate::voting::balloting::paper::{decrypt_serial, disputes};
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::LockedPoll;
-use crate::{CommunityAccess, Context, Result};
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct Replacement {

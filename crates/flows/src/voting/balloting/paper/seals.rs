@@ -3,19 +3,17 @@
 //! Two people confirm when a box was sealed and how many envelopes it held. One of them can then
 //! scan exactly that many envelopes. The log's `close` entry waits for this ([`super::boxes`]).
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::channels::line::{MAX_NAME, minute};
 use yepiao_election::envelope::LaterEntry;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope::{self, BoxScan};
 use yepiao_store::voting::log as logs;
 use yepiao_store::voting::memo::MemoKind;
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, record_return,
 };
@@ -24,7 +22,6 @@ use crate::voting::balloting::team::pairs::Act;
 use crate::voting::convening::log;
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 const MAX_BOXES: usize = 100;
 /// Maximum length of the reason for a correction, in characters.

@@ -1,11 +1,8 @@
 //! Adds a canvasser (三长) to a poll with one link, and decides when a late one needs confirming.
 
-use yepiao_assembly::course::Phase;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::event::EventKind;
 use yepiao_store::accounts::invitation::{self, Invitation};
 use yepiao_store::accounts::{audit, membership};
-use yepiao_store::ids::{AccountId, PollId};
 
 use crate::accounts::access;
 use crate::accounts::audit::Action;
@@ -13,8 +10,9 @@ use crate::accounts::history::History;
 use crate::accounts::invite::{self, InvitationLink, RoleOffer};
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Link, LinkCause};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, FieldError, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 /// The acts with which a canvasser vouches for a voter or a proxy.
 const APPROVALS: [Action; 3] =

@@ -3,17 +3,13 @@
 use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 
-use serde::Deserialize;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::audit;
-use yepiao_store::ids::AccountId;
 
 use crate::accounts::audit::Action;
 use crate::accounts::history::Histories;
 use crate::accounts::two_people::{Person, Span};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 /// One account's part in a step.
 #[derive(Clone)]

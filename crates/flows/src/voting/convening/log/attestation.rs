@@ -1,11 +1,9 @@
 //! Who vouched for a voter, and how. Sessions and ballots store this as JSON in `attested_by`.
 
-use serde::{Deserialize, Serialize};
 use yepiao_election::channels::approval::Approvals;
 use yepiao_election::rules::Identification;
 
-use crate::Result;
-use crate::base::column;
+use crate::base::prelude::*;
 
 const COLUMN: &str = "attested_by";
 

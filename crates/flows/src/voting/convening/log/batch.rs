@@ -4,15 +4,13 @@
 use std::collections::HashMap;
 
 use yepiao_crypto::group::Encoding;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::log::stage::{Lookup, Standing};
 use yepiao_store::Connection;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::ballot;
 use yepiao_store::voting::log::{self, Participation};
 
+use crate::base::prelude::*;
 use crate::voting::convening::log::{to_i64, to_u64};
-use crate::{Context, Error, InternalError, Result};
 
 /// An in-memory copy of one log's state for some voters and ballots. It is updated as this batch
 /// appends ballots.

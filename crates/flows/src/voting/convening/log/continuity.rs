@@ -8,14 +8,12 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_store::base::identity::{self, Identity, IdentityChange};
 use yepiao_store::governance::board_mark;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, restoration};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::base::prelude::*;
 use crate::voting::convening::log::proof::contains_checkpoint;
 use crate::voting::convening::log::resume::record_lost_checkpoint;
 use crate::voting::convening::log::writer::parse_checkpoint;
-use crate::{Context, Result};
 
 /// How long an instance remembers a log's head after it last wrote ballots to that log.
 const HEAD_TTL: TimeDelta = TimeDelta::days(7);

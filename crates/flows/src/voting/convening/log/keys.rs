@@ -5,12 +5,10 @@ use rand_core::Rng as _;
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_election::log::note::{KeyKind, NoteSigner};
 use yepiao_election::log::opening::Keys;
-use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::poll_key::Purpose;
 use yepiao_store::voting::poll_key::{self, PollKey};
-use zeroize::Zeroizing;
 
-use crate::{Context, Error, Result, ResultExt as _, StorageLocation};
+use crate::base::prelude::*;
 
 const SEED_COLUMN: &str = "poll_keys.seed";
 

@@ -6,15 +6,13 @@
 //! needed: the service's signature is the proof, and each receipt is logged once. If the log is
 //! paused after a restore, the receipt is logged when the log resumes.
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, lost_receipt, restoration};
 
+use crate::base::prelude::*;
 use crate::voting::convening::log::{Purpose, append, note_signer, to_i64, to_u64};
-use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// A receipt that the service signed.
 pub(super) struct SignedReceipt {

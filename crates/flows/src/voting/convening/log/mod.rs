@@ -33,15 +33,12 @@ use std::num::TryFromIntError;
 pub(crate) use writer::{AppendedLeaf, CastResults, CheckedBallot};
 pub use writer::{DryRun, Writer, dry_run};
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::log::rules::Rules;
-use yepiao_store::Timestamp;
 use yepiao_store::ids::Entity;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, Log};
 
-use crate::{Context, Error, OptionExt, ResultExt as _};
+use crate::base::prelude::*;
 
 /// The data needed to start a log.
 pub struct NewLog<'b> {

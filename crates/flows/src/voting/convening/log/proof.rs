@@ -3,19 +3,17 @@
 
 use std::ops::Range;
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::note::{Note, NoteSigner};
 use yepiao_election::log::tree::{consistency_ranges, inclusion_ranges, root};
+use yepiao_store::Connection;
 use yepiao_store::ids::Entity;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log;
-use yepiao_store::{Connection, Timestamp};
 
+use crate::base::prelude::*;
 use crate::voting::convening::log::writer::{TILE_SIZE, parse_checkpoint, parse_tree};
 use crate::voting::convening::log::{check_may_sign, parse_hash, to_i64, to_u64};
-use crate::{Context, Error, OptionExt, Refusal, Result, ResultExt as _, inconsistent};
 
 /// The current state of a log.
 #[derive(Debug, Clone, PartialEq, Eq)]

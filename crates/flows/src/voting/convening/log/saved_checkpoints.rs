@@ -2,13 +2,12 @@
 
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::note::Note;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log;
 
+use crate::base::prelude::*;
 use crate::voting::convening::log::proof::{contains_checkpoint, head};
 use crate::voting::convening::log::writer::parse_checkpoint;
 use crate::voting::convening::log::{Purpose, note_signer};
-use crate::{Context, Result};
 
 /// The checkpoint that replaces a saved one.
 pub struct CheckpointUpdate {

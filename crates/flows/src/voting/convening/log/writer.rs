@@ -1,7 +1,6 @@
 //! Appends entries to a locked log.
 
 use yepiao_crypto::group::Encoding;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::Channel;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::{Entry, Leaf, Nonce};
@@ -11,19 +10,16 @@ use yepiao_election::log::stage::{Lookup, Stage, Standing};
 use yepiao_election::log::tree::{Frontier, leaf_hash, root};
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::checked_sum;
+use yepiao_store::Connection;
 use yepiao_store::ids::Entity;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, BallotRows, Growth, Log, Participation};
 use yepiao_store::voting::{ballot, voter};
-use yepiao_store::{Connection, Timestamp};
 
 use crate::base::clock;
+use crate::base::prelude::*;
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::log::batch::{BallotKey, Batch, to_standing};
 use crate::voting::convening::log::{parse_hash, to_i64, to_u64};
-use crate::{
-    Context, Error, InternalError, OptionExt, Refusal, Result, ResultExt as _, inconsistent,
-};
 
 /// Number of leaves per tile. The root of each complete tile is stored, so that a proof reads few
 /// rows.

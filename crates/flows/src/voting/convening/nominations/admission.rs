@@ -1,16 +1,13 @@
 //! Lets reviewers sort [unchecked forms](super::forms), turn them into nominations or dismiss them.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Form, Nomination, Origin};
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, FormQueue};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::convening::nominations::duplicates::is_duplicate;
 use crate::voting::convening::nominations::entry::lock_nomination_or_form;
@@ -20,7 +17,6 @@ use crate::voting::convening::nominations::{
     is_on_roll,
 };
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 const MAX_REASON_LEN: usize = 200;
 

@@ -4,17 +4,15 @@
 //! reviewed alongside another nomination for the same owner, and a rejected nomination may be
 //! followed by a new one. As soon as one is proved to come from the owner, the rest are withdrawn.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
-use yepiao_store::ids::OwnerId;
 use yepiao_store::voting::nomination::{self, NominationStatus};
 
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::convening::nominations::review::find_phone_change;
 use crate::voting::convening::nominations::{Content, Row, StoredNomination};
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{Context, Refusal, Result};
 
 /// Whether one of `nominations` prevents this holder from being nominated with `new`.
 pub(super) fn is_duplicate(

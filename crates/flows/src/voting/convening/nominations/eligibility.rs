@@ -8,19 +8,17 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, OwnedUnit, Ownership};
-use yepiao_election::language::Text;
-use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::community;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{CommunityId, NominationId, OwnerId};
 use yepiao_store::owners::roll;
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, NominationStatus};
 use yepiao_store::voting::poll;
 
+use crate::Explanation;
+use crate::base::prelude::*;
 use crate::owners::rolls::{self, holders, lookup};
 use crate::voting::convening::nominations::offices::{RollPerson, is_sitting};
 use crate::voting::convening::nominations::publish::{list_struck_ids, published_ids};
@@ -28,7 +26,6 @@ use crate::voting::convening::nominations::{
     Content, Row, StoredNomination, address_for_form, load_all,
 };
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Error, Explanation, Refusal, Result};
 
 text_enum! {
     /// Why a nomination can no longer go on the ballot.

@@ -4,15 +4,12 @@
 use yepiao_assembly::nomination::review::{Person, ReviewRefusal};
 use yepiao_assembly::nomination::{Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::language::Text;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::voting::nomination::NominationStatus;
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
 use crate::base::files::SanitisedFile;
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::owners::rolls::version::NamedHolder;
 use crate::voting::convening::nominations::admission::admit;
@@ -24,7 +21,6 @@ use crate::voting::convening::nominations::{
     phase_for_nominees,
 };
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 const NOT_ON_ROLL_MESSAGES: Text = [
     "名册上这一户没有找到这个人。请核对姓名和房号；同一户有同名的，请填证件号码",

@@ -8,13 +8,11 @@
 
 use yepiao_assembly::nomination::{Form, Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::nomination::{self, FormQueue, NominationStatus};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
 use crate::base::files::{self, Kind, Owner};
+use crate::base::prelude::*;
 use crate::base::submission_limits::Submitter;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::voting::convening::nominations::{
@@ -22,7 +20,6 @@ use crate::voting::convening::nominations::{
     check_nominations_open, circumstances_without_offices, convert_refusal,
 };
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Refusal, Result};
 
 /// The base limit on waiting forms in one poll. See [`Submitter::may_submit`].
 const MAX_WAITING_FORMS: i64 = 500;

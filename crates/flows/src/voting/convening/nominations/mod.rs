@@ -55,31 +55,26 @@ pub use review::{
     page, reset_reviews, review,
 };
 pub use rulings::{RemovalCause, match_nominee, remove_nominee};
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::{
     Birth, Circumstances, Form, Nomination, NominationRefusal, Origin, Sex, Standing, Statements,
 };
 use yepiao_assembly::pasted::{clean_line, clean_text};
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::term::ownership::Holding;
-use yepiao_crypto::hash::Digest;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_election::strike::StrikeCause;
-use yepiao_store::ids::{AccountId, NominationId, OwnerId};
+use yepiao_store::StoreError;
 use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus, OriginKind};
-use yepiao_store::{StoreError, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::InvalidField;
 use crate::accounts::events::{self, EventType};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::files::room::{self, Allowance};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::base::token;
 use crate::owners::rolls;
 use crate::voting::convening::polls::{self, LockedPoll, NewRemoval, Poll};
-use crate::{Context, Error, InvalidField, Refusal, Result, ResultExt as _, StorageLocation};
 
 const CONTENT_COLUMN: &str = "nominations.content";
 

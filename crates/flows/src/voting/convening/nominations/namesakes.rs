@@ -6,15 +6,13 @@
 
 use yepiao_assembly::spelling::name;
 use yepiao_store::accounts::event::EventKind;
-use yepiao_store::ids::{AccountId, NominationId};
-use zeroize::Zeroizing;
 
 use crate::accounts::history::History;
 use crate::accounts::two_people::Person;
+use crate::base::prelude::*;
 use crate::voting::convening::nominations::offices::{find_phone, is_active};
 use crate::voting::convening::nominations::{StoredNomination, load_all};
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Refusal, Result};
 
 /// The nominations with which staff names are compared.
 pub(crate) struct NomineeNames(Vec<NomineeName>);

@@ -4,19 +4,17 @@
 //! Until the nominee has entered a code sent to their phone number on the roll, no response reveals
 //! whether they are on the roll.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Form, Nomination, NominationRefusal, Origin, Standing};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::serial::Serial;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::nomination;
 use yepiao_store::voting::nomination::{NominationStatus, OriginKind};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::files::SanitisedFile;
-use crate::base::{fields, token};
+use crate::base::prelude::*;
+use crate::base::token;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::pass::Owner;
@@ -30,7 +28,6 @@ use crate::voting::convening::nominations::{
     is_on_roll,
 };
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{Context, Refusal, Result};
 
 /// Sends a code to the person's phone number on the roll. If there is no number, nothing is sent,
 /// but the reply looks the same.

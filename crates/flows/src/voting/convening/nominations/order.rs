@@ -7,27 +7,24 @@
 //! If a candidate withdraws, the others keep their order, because each entrant's sort key depends
 //! only on the seed and that entrant.
 
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_assembly::nomination::Form;
 use yepiao_assembly::nomination::namesakes::distinct_buildings;
 use yepiao_assembly::nomination::order::draw::draw;
 use yepiao_assembly::nomination::order::{Doubt, StrokeOrder, compound_surname};
 use yepiao_election::package::{AgendaItem, Candidate, Warning, agenda_warnings};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::voting::candidate_draw::{self, Draw as Row};
 use yepiao_store::voting::nomination::NominationStatus;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::voting::convening::nominations::eligibility::{
     DoubtedCandidate, TracedNomination, check_candidates, list_doubts, trace,
 };
 use crate::voting::convening::nominations::offices::RollPerson;
 use crate::voting::convening::nominations::{circumstances_without_offices, load_all};
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, OptionExt, Refusal, Result};
 
 pub(super) struct AcceptedCandidate {
     pub(super) id: NominationId,

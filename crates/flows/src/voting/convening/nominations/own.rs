@@ -6,11 +6,11 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::nomination::{self, NominationStatus};
 
 use crate::base::expiry;
 use crate::base::limits::NEW_NUMBER_WAIT_DAYS;
+use crate::base::prelude::*;
 use crate::owners::pass::{self, Owner};
 use crate::owners::{phone_changes, rolls};
 use crate::voting::convening::nominations::nominee::{add_self_nomination, save_consent};
@@ -18,7 +18,6 @@ use crate::voting::convening::nominations::{
     FormInput, Row, StoredNomination, check_nominations_open,
 };
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Error, Refusal, Result};
 
 pub struct ListedNomination {
     pub row: Row,

@@ -1,15 +1,13 @@
 //! Orders the candidates and publishes the list (候选人公示).
 
-use yepiao_assembly::course::{Phase, Publication as Hung};
+use yepiao_assembly::course::Publication as Hung;
 use yepiao_assembly::nomination::conflict::may_stand;
 use yepiao_election::package::{Candidate, Warning};
-use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::voting::candidate_order::{self, Order, OrderRule};
 use yepiao_store::voting::nomination::NominationStatus;
-use zeroize::Zeroizing;
 
 use crate::base::files::{self, Kind, Owner};
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::voting::convening::nominations::offices::find_staff;
 use crate::voting::convening::nominations::order::{
     AcceptedCandidate, accepted_candidates, order_by_draw, order_by_strokes,
@@ -18,9 +16,7 @@ use crate::voting::convening::nominations::{
     FormCounts, RemovalCause, check_candidates, count_forms, list_doubts,
 };
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
-use crate::{
-    CommunityAccess, Context, Error, Explanation, InvalidField, OptionExt, Refusal, Result,
-};
+use crate::{CommunityAccess, Explanation, InvalidField};
 
 /// The method for ordering the candidates.
 pub enum OrderMethod<'p> {

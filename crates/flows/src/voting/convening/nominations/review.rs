@@ -1,25 +1,22 @@
 //! Review of nominations (资格审查) by the preparatory group.
 
-use yepiao_assembly::course::{Actor, LegalPeriod, Phase};
+use yepiao_assembly::course::{Actor, LegalPeriod};
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::nomination::review::{Person, Reason, Review, ReviewRefusal, Verdict};
 use yepiao_assembly::pasted::clean_text;
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::roll_import::typed;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
-use yepiao_store::ids::{AccountId, CommunityId, FileId, NominationId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
 use crate::base::files::{self, Kind, Owner};
+use crate::base::prelude::*;
 use crate::owners::claims::{self, Approval};
 use crate::owners::{messages, phone_changes};
 use crate::voting::convening::nominations::admission::{FormState, admit, classify_form};
@@ -35,9 +32,7 @@ use crate::voting::convening::nominations::{
     Content, StoredNomination, convert_refusal, load, load_all,
 };
 use crate::voting::convening::polls;
-use crate::{
-    CommunityAccess, Context, Error, Explanation, FieldError, Permission, Refusal, Result,
-};
+use crate::{CommunityAccess, Explanation, Permission};
 
 /// A page of a poll's nominations without personal data, oldest first.
 pub fn page(

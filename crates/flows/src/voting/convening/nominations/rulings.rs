@@ -6,13 +6,12 @@
 
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::term::ownership::{Holding, OwnedUnit, Ownership};
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::ids::{CommunityId, NominationId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::NominationStatus;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::owners::rolls::{self, holders, lookup, version};
 use crate::owners::{claims, messages};
 use crate::voting::convening::nominations::StoredNomination;
@@ -21,7 +20,6 @@ use crate::voting::convening::nominations::eligibility::{
 };
 use crate::voting::convening::nominations::entry::lock;
 use crate::voting::convening::nominations::order::check_list_editable;
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 text_enum! {
     /// Why the chair removed a nominee before the announcement.

@@ -3,17 +3,13 @@
 
 use std::collections::HashMap;
 
-use yepiao_assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords, Phase};
+use yepiao_assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords};
 use yepiao_assembly::notice::{self, Kind};
-use yepiao_crypto::hash::Digest;
-use yepiao_election::language::Text;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{NoticeId, PollId};
 use yepiao_store::voting::notice as rows;
 
+use crate::base::prelude::*;
 use crate::voting::convening::notice_records::{Notice, posting_summary, summarize_postings};
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 const MAX_LISTED_PLACES: usize = 5;
 

@@ -1,11 +1,9 @@
 //! Structured metadata for a notice. It is stored separately because staff can reword any of the
 //! text.
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::notice::{Kind, Part};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::AccountId;
 
+use crate::base::prelude::*;
 use crate::voting::convening::notice_records::Notice;
 use crate::voting::convening::polls::Poll;
 

@@ -8,21 +8,16 @@ pub(crate) use current::{
     CurrentNotice, current_publication, find_current_notice, load_meeting_notices,
 };
 
-use jiff::civil::Date;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::notice::posting::{self, PostingSummary};
 use yepiao_assembly::notice::{self, Kind};
 use yepiao_assembly::relay::{Body, Enterer, list_signers};
-use yepiao_crypto::hash::Digest;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};
-use yepiao_store::ids::{AccountId, NoticeId};
 use yepiao_store::voting::{notice as rows, poll as poll_rows, poll_origin};
 
 use crate::accounts::relay;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Error, Result, ResultExt as _};
 
 /// A notice with its parsed columns.
 #[derive(Debug)]

@@ -1,12 +1,10 @@
 //! Loads and stores a poll's scope and attachments, and finds its run-off.
 
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_agenda::{self, PollAgenda};
 use yepiao_store::voting::poll_origin::{self, Purpose};
 
-use crate::Result;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{Context, Phase, Poll};
 
 /// The run-off that follows a poll.

@@ -3,12 +3,11 @@
 
 use yepiao_assembly::course::{CheckedPackage, CourseRefusal};
 use yepiao_election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::RollId;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::published::{self, AnnouncedPackage};
 
+use crate::base::prelude::*;
 use crate::owners::rolls::complete;
 use crate::owners::sms_signature;
 use crate::voting::convening::nominations;
@@ -16,7 +15,6 @@ use crate::voting::convening::polls::{
     Action, CommunityAccess, Context, Error, InternalError, LockedPoll, Poll, Refusal, RollOutline,
     WaiverReasons, apply, offers, roll, roll_check, steps,
 };
-use crate::{Result, ResultExt as _};
 
 /// When the owners vote.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Creates polls and changes their questions until the announcement.
 
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::{Course, CourseRefusal, Phase};
+use yepiao_assembly::course::{Course, CourseRefusal};
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_assembly::pasted::{clean_document, clean_line, clean_text};
 use yepiao_election::credential::base58_character;
@@ -12,13 +12,11 @@ use yepiao_election::package::{
 use yepiao_election::rules::widen_rules;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::term;
-use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 use yepiao_store::voting::poll::{self, Poll as Row};
 
-use crate::Result;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::{committee, communities, community_rules, rehearsal};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::annexes;
 use crate::voting::convening::polls::{
     CommunityAccess, Context, Error, InternalError, LockedPoll, Poll, Refusal, save, term_guards,

@@ -5,13 +5,12 @@
 //! without a credential. With them, the service can tell somebody who still has the SMS that voting
 //! has ended, instead of reporting an unknown slip. They also identify a slip's owner in a dispute.
 
-use yepiao_store::ids::{MessageId, PollId, SlipId};
 use yepiao_store::owners::message;
 use yepiao_store::voting::{cast_session, release, slip, voter, voter_request};
 
 use crate::accounts::idempotency;
+use crate::base::prelude::*;
 use crate::owners::codes;
-use crate::{Context, Result};
 
 /// Deletes a poll's credentials, their one-time secrets, phone numbers and voting sessions. Cancels
 /// queued slip messages.

@@ -5,15 +5,13 @@
 //! is moved. They are printed on every slip and shown on the owners' page, so they are not
 //! encrypted. They can be changed until the result is final.
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_assembly::roll_import::typed;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_contact::{self, PollContact};
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{CommunityAccess, Context, LockedPoll, Refusal, save};
-use crate::{FieldError, Result};
 
 /// Maximum number of ballot boxes; a slip has no room for more.
 const MAX_BOXES: usize = 4;

@@ -4,22 +4,19 @@
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
 use yepiao_election::package::Part;
 use yepiao_election::roll::{Change, Facet};
-use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::owners::roll;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::published;
 
 use crate::accounts::audit::Action;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::version::Version;
 use crate::owners::rolls::{self, unknown};
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{Context, Poll, Refusal, load_public};
-use crate::{OptionExt, Result, ResultExt as _};
 
 /// A memo which records that the announcement applied corrections but left out later imports. The
 /// published version then cannot be found by going back from the frozen one.

@@ -1,15 +1,13 @@
 //! Computes the retention deadlines for a finished poll's record, candidate details and personal
 //! data.
 
-use yepiao_assembly::course::Phase;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
 use yepiao_store::voting::poll_step;
 
 use crate::accounts::community_rules::find_retention_years;
 use crate::base::expiry::{MAX_TERM_YEARS, RECORD_PUBLIC_DAYS, add_days, add_years};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Refusal, Result};
 
 /// The times at which the data of a poll expire.
 #[derive(Debug, Clone, Copy)]

@@ -1,15 +1,13 @@
 //! Reads the decisions of a counted poll. Its phase alone does not show them, because a poll that
 //! misses the quorum also becomes final.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::governance::duty;
-use yepiao_store::ids::PollId;
 
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
 use crate::voting::convening::polls::signed_result::{ItemTotals, SignedResult, Verdict};
-use crate::{Context, Result};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ItemDecision {

@@ -2,14 +2,13 @@
 //! contain them. Editing hints in model texts are simply removed.
 
 use serde_json::Value;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::pasted::{MODEL_HINT_START, clean_document};
 use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::poll::Poll as Row;
 
-use crate::base::column;
+use crate::InvalidField;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{Error, Poll};
-use crate::{InvalidField, Refusal, Result};
 
 /// The prefix of a placeholder. It is followed by the placeholder's name and a closing bracket.
 pub(crate) const GAP_START: &str = "【请填写：";

@@ -7,14 +7,13 @@
 //! move the poll back to draft or, if the meeting is already announced, continue by giving a public
 //! reason.
 
-use yepiao_assembly::course::{PeriodDates, Phase};
+use yepiao_assembly::course::PeriodDates;
 use yepiao_election::rules::{CalendarFault, HolidayTable, RuleSet};
-use yepiao_store::ids::PollId;
+use yepiao_store::Connection;
 use yepiao_store::voting::poll;
-use yepiao_store::{Connection, TimeDelta, Timestamp};
 
-use crate::Result;
 use crate::accounts::community_rules::{holiday_table_error, holidays, load_region_rules};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{Context, Poll};
 
 /// How far beyond a poll's last known period to check for missing holidays. This gives time to add

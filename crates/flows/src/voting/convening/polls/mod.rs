@@ -108,32 +108,31 @@ pub(crate) use time::take_time;
 pub(crate) use titles::find_free_title;
 use yepiao_assembly::course::{
     Act, Action, Actor, Course, LegalPeriod, NoticeRecord, NoticeRecords, PeriodDates,
-    PeriodEvidence, Phase,
+    PeriodEvidence,
 };
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_assembly::role::Role as Office;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry as LogEntry;
 use yepiao_election::package::{
     Agenda, AgendaItem, Annex, Candidate, CommitteeItem, Part, Warning, agenda_warnings,
 };
 use yepiao_election::rules::RuleSet;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::{AccountId, CommunityId, Entity, PollId};
+use yepiao_store::ids::Entity;
 use yepiao_store::voting::poll::{self, Poll as Row};
 use yepiao_store::voting::poll_origin::{self, Origin};
 use yepiao_store::voting::poll_step::{self, Step, StepAction};
 use yepiao_store::voting::{published, timer};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::two_people::TwoPeople;
 use crate::accounts::{community_rules, community_search, rehearsal};
-use crate::base::{column, expiry};
+use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::voting::convening::log;
 use crate::voting::convening::notice_records::CurrentNotice;
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 /// A poll with its parsed columns. When polls are listed, the only related data loaded is the
 /// agenda, the origin and the decisions.

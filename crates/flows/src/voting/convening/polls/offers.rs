@@ -7,11 +7,9 @@
 //! Someone who controls the server's clock could still influence the seed.
 
 use yepiao_assembly::nomination::order::draw::draw;
-use yepiao_store::ids::PollId;
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{AgendaItem, Poll, Timestamp};
-use crate::{Result, ResultExt as _};
 
 impl Poll {
     /// The seed that ordered the options. `None` before the announcement, or if the poll has no

@@ -1,14 +1,12 @@
 //! Checks or waives the meeting notice's period before voting begins (投票开始).
 
-use jiff::civil::Date;
-use yepiao_assembly::course::{Action, LegalPeriod, NoticeRecord, OpeningSummary, Phase};
+use yepiao_assembly::course::{Action, LegalPeriod, NoticeRecord, OpeningSummary};
 use yepiao_assembly::plan::Planner;
 use yepiao_store::voting::memo::{self, MemoKind};
 use yepiao_store::voting::opening;
 use yepiao_store::voting::poll_step::StepAction;
-use yepiao_store::{TimeDelta, Timestamp};
 
-use crate::Result;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::reasons::missing_reason_error;
 use crate::voting::convening::polls::{
     CommunityAccess, Context, Error, LockedPoll, Poll, WaiverReasons, explained_error, local_day,

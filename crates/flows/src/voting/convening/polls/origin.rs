@@ -3,14 +3,13 @@
 use std::collections::HashMap;
 
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::relay::Enterer;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::poll_origin::{self, Purpose};
 
+use crate::CommunityAccess;
 use crate::accounts::{committee, relay};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{Context, LockedPoll, Poll};
-use crate::{CommunityAccess, Error, Refusal, Result};
 
 impl Poll {
     /// Returns who entered the poll on the convener's behalf (代录). Version 0.3.0 did not store

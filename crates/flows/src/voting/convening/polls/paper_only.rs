@@ -4,13 +4,11 @@
 //! verifiers hold the log to it.
 
 use yepiao_assembly::ballot_kind::BallotKind;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::place::{BallotLaw, Place};
 use yepiao_election::package::{Agenda, Secrecy};
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Error, Refusal, Result};
 
 /// How owners vote. A request leaves out what it does not change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

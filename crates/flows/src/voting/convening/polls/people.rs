@@ -1,13 +1,11 @@
 //! Identifies the people behind the accounts that act in a poll.
 
-use yepiao_store::Timestamp;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::team;
 
 use crate::accounts::history::History;
 use crate::accounts::two_people::{Meeting, Person, Span};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 impl Poll {
     pub(crate) fn meeting(&self) -> Meeting<'_> {

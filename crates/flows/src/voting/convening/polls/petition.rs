@@ -1,14 +1,11 @@
 //! Links a poll to the petition (联名) that requested it.
 
-use jiff::civil::Date;
 use yepiao_assembly::petition::PetitionRules;
 use yepiao_store::governance::petition;
-use yepiao_store::ids::NamedListId;
 use yepiao_store::voting::poll_origin;
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{Context, LockedPoll, Poll, local_day};
-use crate::{FieldError, Refusal, Result};
 
 /// Links a stored poll to a petition. `None` leaves the link unchanged.
 pub(crate) fn link_petition(

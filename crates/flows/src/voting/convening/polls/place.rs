@@ -1,18 +1,17 @@
 //! How a poll follows the law of its place.
 
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::place::{Place, PostsChoices, Tellers};
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_store::accounts::community;
 use yepiao_store::voting::poll as rows;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{communities, community_rules};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{LockedPoll, Poll, lock_as_system, save, term_guards};
-use crate::{CommunityAccess, Context, Error, Result};
 
 impl Poll {
     /// The place whose rules the poll uses.

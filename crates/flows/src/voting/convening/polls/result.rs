@@ -1,24 +1,19 @@
 //! Publishes the result (公示) and schedules the end of its objection period.
 
-use yepiao_assembly::course::{
-    Act, Actor, CourseRefusal, LegalPeriod, NoticeRecords, Objections, Phase,
-};
-use yepiao_crypto::hash::Digest;
-use yepiao_store::ids::PollId;
+use yepiao_assembly::course::{Act, Actor, CourseRefusal, LegalPeriod, NoticeRecords, Objections};
+use yepiao_store::TextEnum;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{count, poll as poll_rows, timer};
-use yepiao_store::{TextEnum, Timestamp};
 
 use crate::accounts::events::EventType;
 use crate::accounts::rehearsal;
 use crate::accounts::two_people::TwoPeople;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{
     Action, CommunityAccess, Context, LockedPoll, Poll, Refusal, WaiverReasons, apply,
     apply_by_ruling, load_decisions, reasons, save, serialize_course, steps,
 };
-use crate::{OptionExt, Result};
 
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;

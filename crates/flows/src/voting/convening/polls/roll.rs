@@ -2,19 +2,17 @@
 
 use std::sync::Arc;
 
-use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::course::LegalPeriod;
 use yepiao_assembly::english::english_flat;
 use yepiao_election::package::AgendaFault;
-use yepiao_election::roll::{MaskedRoll, UnitAddress};
+use yepiao_election::roll::MaskedRoll;
 use yepiao_election::rules::RuleSet;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community::{self, Community};
-use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::owners::roll;
 use yepiao_store::voting::published::{self, PublishedRoll};
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::official_totals::OfficialTotals;
 use crate::owners::rolls::replay::{ImportEffect, Replay};
@@ -26,7 +24,7 @@ use crate::voting::convening::polls::{
     Action, CommunityAccess, Context, Error, LockedPoll, Poll, Refusal, WaiverReasons, apply,
     load_public, roll_check,
 };
-use crate::{Explanation, Faults, InvalidField, OptionExt, Result, ResultExt as _};
+use crate::{Explanation, Faults, InvalidField};
 
 /// Publishes a version of the community's roll. Replaces a version published before.
 pub fn publish_roll(

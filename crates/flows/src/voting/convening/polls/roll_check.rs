@@ -3,16 +3,14 @@
 
 use std::sync::Arc;
 
-use yepiao_assembly::course::Phase;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::parameters::Question;
 use yepiao_election::record;
 use yepiao_election::rules::Revote;
-use yepiao_store::ids::RollId;
 
 use crate::accounts::communities;
 use crate::base::cache::{Cache, Cached};
 use crate::base::expiry;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::ROLL_LOADS;
 use crate::owners::rolls::overlaps::{self, FoundOverlaps, Overlap};
 use crate::owners::rolls::replay::Replay;
@@ -20,7 +18,6 @@ use crate::owners::rolls::version::Version;
 use crate::owners::rolls::{self, StoredRoll, namesakes, official_totals};
 use crate::voting::convening::polls::corrections::Corrections;
 use crate::voting::convening::polls::{Poll, check_no_gaps, scope};
-use crate::{Context, Error, Refusal, Result};
 
 /// What the checks need from the poll's part of a roll. It never changes, so it can be cached.
 pub(crate) struct RollOutline {

@@ -3,17 +3,16 @@
 
 use std::sync::Arc;
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_part;
 use yepiao_assembly::scope::add_to_title;
 use yepiao_election::package::{Part, extent_label};
-use yepiao_election::roll::{Roll, UnitAddress};
-use yepiao_store::ids::RollId;
+use yepiao_election::roll::Roll;
 
+use crate::Explanation;
+use crate::base::prelude::*;
 use crate::owners::masked_lists::MaskedList;
 use crate::owners::rolls;
 use crate::voting::convening::polls::{Context, Error, Poll, Refusal, current_version_id};
-use crate::{Explanation, Result};
 
 impl Poll {
     /// Returns the title for printouts and lists, including the scope if it is limited.

@@ -4,9 +4,7 @@ use std::cmp::Reverse;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::area_bounds::AreaRange;
 pub use yepiao_election::certificate::Verdict;
 use yepiao_election::channels::turnout::Participation;
@@ -14,7 +12,7 @@ use yepiao_election::outcome::Majority;
 use yepiao_election::package::Part;
 use yepiao_election::weight::Weight;
 
-use crate::{InternalError, Result, ResultExt as _};
+use crate::base::prelude::*;
 
 /// A certificate with the turnout `P`. The default accepts only the exact certificate.
 #[derive(Debug, Deserialize)]

@@ -5,17 +5,14 @@
 
 use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::strike::{MAX_REASON, Strike, StrikeCause};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{
     Agenda, AgendaItem, CommunityAccess, Context, Error, LockedPoll, LogEntry, Phase, Poll, Refusal,
 };
-use crate::{FieldError, Result, ResultExt as _};
 
 /// A candidate who was removed from the ballot.
 #[derive(Debug)]

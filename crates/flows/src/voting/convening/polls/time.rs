@@ -6,13 +6,11 @@
 //! catch up. So a poll's time stands still instead. Postings, messages and sessions keep the
 //! machine's time.
 
-use yepiao_crypto::hash::Digest;
-use yepiao_store::Timestamp;
 use yepiao_store::voting::log;
 
 use crate::base::clock;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{LockedPoll, Poll};
-use crate::{Context, Result};
 
 /// What the meeting's notice announced.
 #[derive(Debug, Clone, Copy)]

@@ -1,13 +1,11 @@
 //! Makes suggested poll titles unique, because slips, ballots and lists identify a poll only by its
 //! title.
 
-use yepiao_assembly::course::Phase;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::poll;
 
+use crate::base::prelude::*;
 use crate::voting::convening::polls::add_title_suffix;
-use crate::{Context, Result};
 
 /// Returns a title that is unique in the community, such as `…补选业主委员会委员（第2次）`, and its sequence
 /// number. `own_number` is the number already in `title`, if known.

@@ -1,12 +1,11 @@
 //! Lists who counted the paper ballots and when, for the minutes.
 
-use yepiao_store::Timestamp;
 use yepiao_store::voting::paper::{self as rows, Count, CountMethod};
 
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::paper_count::{self, CountRestart};
 use crate::voting::results::rulings;
-use crate::{Context, Result};
 
 pub enum CountEvent {
     /// Totals were discarded before their sheet was sealed.

@@ -1,19 +1,17 @@
 //! The numbers on posters, notices and filed tables. They are read from one edition of the signed
 //! certificate and never counted again, so a public printout has no exact area to leak.
 
-use serde::Deserialize;
 use yepiao_election::record::Edition;
-use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::voting::voter;
 
+use crate::base::prelude::*;
 use crate::voting::balloting::casting::turnout::voted_credentials;
 use crate::voting::balloting::opening;
 use crate::voting::convening::polls::Poll;
 use crate::voting::convening::polls::signed_result::{ItemTotals, SignedResult, Total};
 use crate::voting::results::counting;
 use crate::voting::results::disclosure::{self, PrintedDisclosure};
-use crate::{Context, Result, inconsistent};
 
 /// The parts of a certificate that printouts need.
 pub struct CertifiedTotals {

@@ -9,27 +9,23 @@ mod revisions;
 use std::collections::{HashMap, HashSet};
 
 pub use revisions::Revisions;
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::{self, LegalPeriod, Phase};
+use yepiao_assembly::course::{self, LegalPeriod};
 use yepiao_assembly::filing::PLATFORM_FOLDER;
 use yepiao_assembly::filing::list_papers;
-use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
-use yepiao_store::ids::{MemoId, PollId};
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::{count, memo};
-use yepiao_store::{TimeDelta, Timestamp};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper;
 use crate::voting::convening::memos::{self, Memo, MemoContent};
 use crate::voting::convening::polls::{self, LockedPoll, Poll, WaiverReasons};
 use crate::voting::convening::{chronology, documents};
 use crate::voting::reports::folders;
 use crate::voting::results::paper_count;
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// The folder with the office's written answers.
 pub const ANSWER_FOLDER: &str = "answer";

@@ -8,11 +8,11 @@ use std::collections::{BTreeSet, HashMap};
 
 use yepiao_assembly::filing::{MEMBERS_FOLDER, ResultPart, list_keys};
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
-use yepiao_store::Timestamp;
 use yepiao_store::base::file::File;
 use yepiao_store::voting::tie_lot;
 
 use crate::accounts::audit::Action;
+use crate::base::prelude::*;
 use crate::voting::convening::chronology::{self, Position};
 use crate::voting::convening::documents;
 use crate::voting::convening::memos::Memo;
@@ -22,7 +22,6 @@ use crate::voting::convening::polls::signed_result::{
 };
 use crate::voting::reports::filing::{OfficeEvent, OfficeExchange};
 use crate::voting::results::{counting, rulings};
-use crate::{Context, Result};
 
 #[derive(PartialEq, Eq)]
 struct ItemFigures {

@@ -6,17 +6,15 @@
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_assembly::pasted::clean_line;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::ruling::Remedy;
-use yepiao_store::ids::NoticeId;
 
+use crate::base::prelude::*;
 use crate::voting::convening::chronology;
 use crate::voting::convening::notice_records::{Notice, page};
 use crate::voting::convening::polls::Poll;
 use crate::voting::reports::filing::remarks::list_remarks;
 use crate::voting::reports::notices::{prefill, result_changes};
 use crate::voting::results::{counting, disclosure, rulings};
-use crate::{Context, Result};
 
 /// Adds the disclosure to a new draft that needs it, and returns the lines that were added.
 pub(super) fn add_to_draft(

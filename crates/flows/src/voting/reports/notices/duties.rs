@@ -2,21 +2,18 @@
 //! notices stay in the list.
 
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
 use yepiao_election::package::Scope;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::NoticeId;
 use yepiao_store::voting::notice as rows;
 
 use crate::accounts::rehearsal;
+use crate::base::prelude::*;
 use crate::voting::convening::notice_records::{
     Notice, current_publication, page, posting_summary,
 };
 use crate::voting::convening::polls::Poll;
 use crate::voting::reports::notices::disclosed::drop_outdated;
-use crate::{Context, Result};
 
 /// The status of a required notice.
 #[derive(Debug, Clone, PartialEq, Eq)]

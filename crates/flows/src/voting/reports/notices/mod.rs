@@ -37,12 +37,11 @@ pub use write::{
     DraftRequest, DraftUpdate, create, discard, freeze, list_draft_faults, update, warnings,
 };
 use yepiao_assembly::notice;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{notice as rows, poll as poll_rows};
 
+use crate::base::prelude::*;
 use crate::voting::convening::notice_records::Notice;
 use crate::voting::convening::polls;
-use crate::{Context, Error, Result};
 
 /// Returns a page of a poll's frozen notices, oldest first. Fails with [`Error::NotFound`] for a
 /// draft poll that has none.

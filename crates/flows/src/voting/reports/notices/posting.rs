@@ -2,19 +2,16 @@
 
 use yepiao_assembly::notice::posting;
 use yepiao_assembly::pasted::clean_line;
-use yepiao_election::language::Text;
 use yepiao_store::base::file::StoredMediaType;
-use yepiao_store::ids::PostingId;
 use yepiao_store::voting::notice as rows;
-use yepiao_store::{TimeDelta, Timestamp};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action as Entry};
+use crate::base::clock;
 use crate::base::files::{self, Kind as FileKind, Owner, SanitisedFile};
-use crate::base::{clock, fields};
+use crate::base::prelude::*;
 use crate::voting::convening::notice_records::Notice;
 use crate::voting::convening::polls;
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// How far the photographer's clock may be ahead of the server's.
 const MAX_CLOCK_SKEW: TimeDelta = TimeDelta::minutes(5);

@@ -5,16 +5,14 @@
 
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Part};
-use yepiao_crypto::hash::Digest;
 use yepiao_store::accounts::event::{self, Event, EventKind};
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::history::{self, History};
+use crate::base::prelude::*;
 use crate::voting::convening::notice_records::meaning::AnnouncedReset;
 use crate::voting::convening::notice_records::{Notice, page, posting_summary};
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::staffing::{self, StaffQuestionKind};
-use crate::{Context, Result};
 
 const DISPLAY: TimeDelta = TimeDelta::days(3);
 

@@ -1,17 +1,15 @@
 //! Drafts, changes and freezes notices.
 
-use jiff::civil::Date;
 use yepiao_assembly::notice;
 use yepiao_assembly::notice::draft::{Facts, draft, names, window};
 use yepiao_assembly::notice::period::{self, PeriodFault};
 use yepiao_assembly::notice::{Kind, NoticeFault, Part, PartText, Window};
 use yepiao_assembly::pasted::{clean_document, clean_line};
 use yepiao_assembly::{fund, scope};
-use yepiao_crypto::hash::Digest;
 use yepiao_store::voting::notice as rows;
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::voting::balloting::check_offer;
 use crate::voting::convening::nominations;
 use crate::voting::convening::notice_records::Notice;
@@ -20,10 +18,7 @@ use crate::voting::convening::polls::{self, Poll};
 use crate::voting::reports::notices::places::{MAX_PLACES, list_default_places};
 use crate::voting::reports::notices::prefill::{collect_prefill, copy_voting_place};
 use crate::voting::reports::notices::{disclosed, resets, seats};
-use crate::{
-    CommunityAccess, Context, Error, Faults, FieldError, InvalidField, Refusal, Result,
-    ResultExt as _,
-};
+use crate::{CommunityAccess, Faults, InvalidField};
 
 /// Maximum length of a place's name, in characters.
 const MAX_PLACE_LEN: usize = 60;

@@ -1,15 +1,13 @@
 //! Finds the next step of each poll's count. Starts the count once the count sheet of the paper
 //! ballots is in the log.
 
-use yepiao_assembly::course::Phase;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, DueCount};
 
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::counting::{Context, digest_sheet};
 use crate::voting::results::paper_count;
-use crate::{Result, ResultExt as _};
 
 /// A counting step that the service runs automatically.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

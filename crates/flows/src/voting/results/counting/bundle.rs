@@ -2,17 +2,14 @@
 
 use std::io::{Read, Seek, Write};
 
-use yepiao_assembly::course::Phase;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::participants::custody::Contribution;
 use yepiao_election::record::Supplement;
 use yepiao_election::ruling::Ruling;
 use yepiao_election::tally::ElectionResult;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::log as rows;
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::counting::corrections::{
     Version, parse_corrections, read_original_certificate,
@@ -27,7 +24,6 @@ use crate::voting::results::counting::{
     Context, InternalError, Refusal, assemble_closing, parse_statement,
 };
 use crate::voting::results::paper_count;
-use crate::{OptionExt, Result, ResultExt as _, inconsistent};
 
 /// The files to which the archives and the record are written. They must be empty at first.
 #[derive(Debug)]

@@ -1,21 +1,19 @@
 //! Supersedes a signed tally. The log, the archives and the decrypted totals stay as they are.
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Agenda;
 use yepiao_election::paper::Sheet;
 use yepiao_election::ruling::{self, Basis, Ruling as Correction};
 use yepiao_election::strike::Strike;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Outcome};
 use yepiao_store::voting::{log as log_rows, opening as opening_rows};
 
+use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::convening::log;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::convening::time_stamps::{self, Subject};
 use crate::voting::results::counting::editions::{PublishingKeys, load_turnout};
 use crate::voting::results::counting::{RecordStage, current_record_stage, parse_results};
-use crate::{Context, Refusal, Result, ResultExt as _};
 
 const CORRECTIONS_COLUMN: &str = "results.corrections";
 

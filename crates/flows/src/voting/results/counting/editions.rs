@@ -3,18 +3,17 @@
 //! The service computes and stores exact figures. Every public document derives from an exact one.
 
 use yepiao_crypto::ed25519::SigningKey;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::certificate::public::{AreaCheck, PublicDecision};
 use yepiao_election::channels::public_turnout::PublicTurnout;
 use yepiao_election::record::{Edition, PublishError, Publisher, RecordFormat};
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log as logs;
 
+use crate::base::prelude::*;
 use crate::voting::convening::log::{self, Purpose};
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::counting::source::RecordSource;
 use crate::voting::results::counting::{certified_result, list_effective_strikes};
-use crate::{Context, Error, Refusal, Result, ResultExt as _, write_error};
+use crate::write_error;
 
 impl From<PublishError> for Error {
     fn from(error: PublishError) -> Self {

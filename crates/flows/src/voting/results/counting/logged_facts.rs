@@ -2,16 +2,14 @@
 
 use std::ops::Range;
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::Facts;
 use yepiao_election::log::leaf::{Entry, Leaf, State};
 use yepiao_election::record::{self, RecordFormat};
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{exact_facts, log as logs};
 
+use crate::base::prelude::*;
 use crate::voting::convening::log;
 use crate::voting::results::counting::editions::{PublishingKeys, load_turnout, record_format};
-use crate::{Context, Result, ResultExt as _, inconsistent};
 
 /// Logs the facts of a poll whose last logged state is `state`.
 pub(crate) fn append_facts(

@@ -3,19 +3,16 @@
 //! Verifiers reject such a tally sheet even if a later one supersedes it, so counting again would
 //! not help. They accept it once the poll's disclosure declares the mistake.
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::{Addendum, Facts};
 use yepiao_election::log::leaf::Leaf;
 use yepiao_election::paper::Sheet;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{count, log as logs, paper};
 
+use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::convening::polls;
 use crate::voting::results::counting::{DueStep, Step, update_supplement};
 use crate::voting::results::disclosure;
-use crate::{Context, Error, Result, ResultExt as _};
 
 /// Returns the declaration that a poll's latest sealed sheet needs, if any.
 fn find_misdated_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Addendum>> {

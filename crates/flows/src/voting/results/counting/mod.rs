@@ -57,12 +57,10 @@ pub use tally::{load_id_methods, save_tally, tally};
 pub use trustees::{TrusteeCountView, submit_shares, submit_signature};
 use yepiao_election::log::closing::{Closing, Statement};
 use yepiao_election::record::RecordError;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::SubmissionRow;
 
-use crate::{
-    Context, Error, InternalError, OptionExt, Refusal, Result, ResultExt as _, write_error,
-};
+use crate::base::prelude::*;
+use crate::write_error;
 
 impl From<RecordError> for Error {
     fn from(error: RecordError) -> Self {

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::io::{Read, Seek, Write};
 
-use yepiao_assembly::course::{self, Phase};
+use yepiao_assembly::course;
 use yepiao_election::json::to_canonical;
 use yepiao_election::participants::custody::Contribution;
 use yepiao_election::tally::{ElectionResult, Shares, check_share, combine, solve};
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::log as rows;
 
 use crate::accounts::audit::{self, Action};
+use crate::base::prelude::*;
 use crate::voting::convening::polls;
 use crate::voting::convening::time_stamps::{self, Subject};
 use crate::voting::results::counting::Context;
@@ -24,7 +24,6 @@ use crate::voting::results::counting::self_check::audit_files;
 use crate::voting::results::counting::source::RecordSource;
 use crate::voting::results::counting::supplement::{load_supplement, update_supplement};
 use crate::voting::results::counting::trustees::{load_decrypt_input, parse_tallies};
-use crate::{OptionExt, Result, ResultExt as _, inconsistent};
 
 /// A decrypted result with its files. Not stored yet: see [`save_result`].
 pub struct DecryptedResult<F> {

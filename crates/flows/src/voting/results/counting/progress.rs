@@ -1,21 +1,17 @@
 //! Public progress and result of a count.
 
 use serde_json::Value;
-use yepiao_assembly::course::Phase;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::certificate::public::{PublicCertificate, PublicDecision};
 use yepiao_election::jws::{self, Purpose};
 use yepiao_election::record::Edition;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
+use crate::base::prelude::*;
 use crate::voting::balloting::opening::{self, trustees};
 use crate::voting::convening::polls::signed_result::SignedResult;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::counting::corrections::{Version, read_original_certificate};
 use crate::voting::results::counting::{Context, Refusal, public_edition};
-use crate::{OptionExt, Result, ResultExt as _};
 
 const UNSIGNED: &str = "a certificate that the service did not sign";
 

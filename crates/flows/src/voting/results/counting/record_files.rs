@@ -2,10 +2,8 @@
 
 use std::io::{self, BufWriter, Read, Seek, Write};
 
-use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line;
 use yepiao_election::jcs::to_jcs;
-use yepiao_election::language::Text;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::tree;
@@ -17,13 +15,14 @@ use yepiao_election::record::{
 use yepiao_election::strike;
 use yepiao_store::voting::{count, envelope, exact_facts, opening};
 
+use crate::base::prelude::*;
 use crate::voting::convening::log;
 use crate::voting::results::counting::archives::write_archives;
 use crate::voting::results::counting::bundle::{Decryption, OutputFiles, RecordInputs};
 use crate::voting::results::counting::editions::{PublishingKeys, public_edition};
 use crate::voting::results::counting::result_files::{Certificates, ResultSource};
 use crate::voting::results::counting::source::RecordSource;
-use crate::{Context, Result, ResultExt as _, write_error};
+use crate::write_error;
 
 /// Writes both archives, then the records that contain them. Returns the certificates if there is a
 /// result.

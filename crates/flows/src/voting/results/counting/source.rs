@@ -9,11 +9,11 @@ use yepiao_election::log::replay::{History, Replay};
 use yepiao_election::log::rules::Rules;
 use yepiao_election::log::tree::root;
 use yepiao_election::strike::Strike;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::ballot::{self, CastMethod};
 use yepiao_store::voting::opening::CredentialFiles;
 use yepiao_store::voting::{log as rows, voter};
 
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::balloting::opening::{self, ParsedOpening};
 use crate::voting::balloting::paper;
@@ -21,7 +21,6 @@ use crate::voting::convening::log;
 use crate::voting::convening::log::attestation::Attestation;
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::counting::Context;
-use crate::{OptionExt, Result, ResultExt as _, inconsistent};
 
 /// Number of leaves read in one query.
 const LEAF_BATCH_SIZE: i64 = 2048;

@@ -3,13 +3,12 @@
 use std::ops::Range;
 
 use yepiao_election::record::{RecordFormat, Supplement};
-use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
 use yepiao_store::voting::log as logs;
 
+use crate::base::prelude::*;
 use crate::voting::results::counting::{read_facts, record_format};
-use crate::{Context, Result};
 
 /// Has the record written again if the log states facts that it does not carry yet.
 pub(crate) fn update_supplement(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {

@@ -5,26 +5,23 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use yepiao_crypto::elgamal::{Ciphertext, EncodedCiphertext};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::ballot::check::check_all;
 use yepiao_election::channels::turnout::count_ballots_by_level;
 use yepiao_election::json::to_canonical;
 use yepiao_election::log::closing::Statement;
 use yepiao_election::pair::{Pair, PairFault, PairFiles};
 use yepiao_election::rules::Identification;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Tally};
 use yepiao_store::voting::log as rows;
 
 use crate::accounts::audit::{self, Action};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls;
 use crate::voting::results::counting::begin::load_closed_poll;
 use crate::voting::results::counting::source::RecordSource;
 use crate::voting::results::counting::{
     Context, Error, InternalError, service_trustee, write_error,
 };
-use crate::{OptionExt, Result, ResultExt as _};
 
 const ID_METHODS_COLUMN: &str = "counts.id_methods";
 

@@ -5,10 +5,9 @@
 //! (`yepiao trustee sign`, `decrypt`), and never changed. If it is invalid, the error names the
 //! trustee. Submitting the same text again has no effect.
 
-use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_assembly::course::CourseRefusal;
 use yepiao_crypto::elgamal::Ciphertext;
 use yepiao_election::json::from_canonical;
-use yepiao_election::language::Text;
 use yepiao_election::log::closing::ClosingSignature;
 use yepiao_election::participants::custody::{Contribution, DecryptFault, SignedStatement};
 use yepiao_election::record::ToDecrypt;
@@ -18,14 +17,13 @@ use yepiao_store::voting::count::{self, Count, SubmissionRow};
 use yepiao_store::voting::trustee::TrusteeRow;
 
 use crate::accounts::audit::{self, Action};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::balloting::opening::{self, trustees};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::counting::progress::{Progress, load_progress};
 use crate::voting::results::counting::{
     Context, Error, InternalError, Refusal, assemble_closing, parse_statement, record_format,
 };
-use crate::{Result, ResultExt as _, inconsistent};
 
 /// A trustee's view of the count and its progress.
 #[derive(Debug)]

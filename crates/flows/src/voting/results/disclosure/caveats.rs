@@ -1,19 +1,15 @@
 //! Finds the warnings about local law that accompany a result, and the term that it starts.
 
-use serde::Deserialize;
 use yepiao_assembly::caveat::{Caveat, MissingRules};
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::{Content, Totals};
 use yepiao_assembly::term::Term;
 use yepiao_election::outcome::{MatterVerdict, Subject};
 use yepiao_store::governance::duty;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::{count, log as logs, poll};
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::signed_result::SignedResult;
 use crate::voting::convening::polls::{self, Poll};
-use crate::{Context, Result};
 
 const COUNTED_PHASES: [Phase; 4] = [Phase::Counted, Phase::Published, Phase::Final, Phase::Filed];
 

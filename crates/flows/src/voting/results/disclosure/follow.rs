@@ -1,15 +1,13 @@
 //! Keeps the logged facts in step with the database.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::disclosure::{Addendum, Facts};
 use yepiao_election::log::leaf::State;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log as logs, poll, restoration};
 
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::counting;
 use crate::voting::results::disclosure::{find_current, find_logged};
-use crate::{Context, Result};
 
 /// In these phases, a change elsewhere in the community, such as a new roll, can affect a result.
 const UNSETTLED: &[Phase] = &[Phase::Closed, Phase::Counted, Phase::Published];

@@ -6,12 +6,11 @@ use yepiao_election::disclosure::{Addendum, LostEntries};
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::stage::Standing;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self as logs, Log};
 
 use crate::base::cache::Cached;
+use crate::base::prelude::*;
 use crate::voting::convening::log::{self, lost_receipts};
-use crate::{Context, Error, Result};
 
 struct Weighed(Option<Addendum>);
 

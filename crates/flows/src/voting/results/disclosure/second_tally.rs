@@ -5,7 +5,6 @@
 use yepiao_election::certificate::{
     Decision, DecisionItem, OptionTotals, SecondReading, read_second_tally,
 };
-use yepiao_election::language::Text;
 use yepiao_election::outcome::{CommitteeReading, CommitteeVerdict, MatterVerdict};
 use yepiao_election::record::Edition;
 use yepiao_election::rules::NonResponse;
@@ -14,9 +13,9 @@ use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
 
 use super::silent;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::counting;
-use crate::{Context, Refusal, Result, ResultExt as _};
 
 const NO_VOTER_LIST: Text = [
     "本系统不知道谁在政府平台上投了票，所以无法把没有投票的业主计入多数意见。",

@@ -4,13 +4,12 @@ use yepiao_assembly::course::{LegalPeriod, Override};
 use yepiao_assembly::plan::Planner;
 use yepiao_election::disclosure::{Addendum, Period, ShortPeriod};
 use yepiao_election::rules::{self, DayUnit, Rules};
-use yepiao_store::TimeDelta;
 use yepiao_store::upkeep::erasure;
 
+use crate::base::prelude::*;
 use crate::voting::convening::notice_records;
 use crate::voting::convening::polls::{Poll, local_day};
 use crate::voting::results::periods::{self, ActualPeriod};
-use crate::{Context, Result};
 
 /// Lists the waived periods that were in fact too short. A waiver alone does not show this, because
 /// the chair may have repeated the period or extended the voting afterwards.

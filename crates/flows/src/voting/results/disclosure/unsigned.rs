@@ -1,15 +1,14 @@
 //! The remarks that only the service can make, because they are not part of the record.
 
 use yepiao_election::disclosure::{Addendum, Facts, Line, Remark};
-use yepiao_election::language::Text;
 
 use super::caveats;
 use super::later::can_sign_warnings;
+use crate::base::prelude::*;
 use crate::voting::balloting::early_end;
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::rulings::{self, Awaited, Ruling, RulingKind};
 use crate::voting::results::{basis, staffing};
-use crate::{Context, Result};
 
 pub(super) fn list_lines(ctx: &mut Context<'_>, poll: &Poll, facts: &Facts) -> Result<Vec<Line>> {
     let mut lines: Vec<Line> =

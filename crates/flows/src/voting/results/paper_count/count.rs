@@ -4,26 +4,24 @@
 
 use std::collections::HashSet;
 
-use serde::{Deserialize, Serialize};
 use yepiao_election::package::{AgendaItem, CommitteeVote};
 use yepiao_election::paper::check::{PaperFault, counted};
 use yepiao_election::paper::subsets::find_impossible;
 use yepiao_election::paper::{Pile, QuestionTotals, differences};
 use yepiao_election::weight::{SquareMetres, Weight};
-use yepiao_store::ids::PollId;
+use yepiao_store::text_enum;
 use yepiao_store::voting::paper::{self, Count, CountMethod};
 use yepiao_store::voting::{log, voter};
-use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::voting::balloting::{mandates, opening};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::paper_count::counters::Counters;
 use crate::voting::results::paper_count::recount;
 use crate::voting::results::paper_count::state::{PaperProgress, count_papers_by_state, state};
-use crate::{CommunityAccess, Context, Error, InvalidField, Refusal, Result};
+use crate::{CommunityAccess, InvalidField};
 
 /// Maximum length of the reason for restarting a count, in characters.
 const MAX_REASON_LEN: usize = 200;

@@ -1,14 +1,13 @@
 //! Decides which two people can count the paper ballots together. Typing them takes hours, so staff
 //! can ask before they start.
 
-use yepiao_assembly::course::Phase;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::paper;
 
+use crate::CommunityAccess;
 use crate::accounts::two_people::{Person, TwoPeople};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::rulings;
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// A colleague who may count.
 pub struct Partner {

@@ -8,22 +8,19 @@
 //! whoever may confirm them gets her key, to check the stored ballots against the bundles' covers.
 
 use rand_core::Rng as _;
-use serde::{Deserialize, Serialize};
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::{self, MemoKind};
 use yepiao_store::voting::paper::{self, CountMethod};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::Person;
-use crate::base::fields;
+use crate::base::prelude::*;
 use crate::voting::convening::memos::{self, Memo, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
 use crate::voting::results::paper_count::count::find_method;
 use crate::voting::results::paper_count::counters::Counters;
 use crate::voting::results::paper_count::recount;
 use crate::voting::results::rulings;
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Maximum length of a console's address, in characters.
 const MAX_ADDRESS_LEN: usize = 300;

@@ -3,20 +3,19 @@
 //! A recount is a further round of the poll's paper count. The first sheet stays in the log and in
 //! the record, and its scan is kept.
 
-use yepiao_assembly::course::Phase;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::paper::{self, Count};
 use yepiao_store::voting::{count, poll};
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::two_people::Person;
 use crate::base::files::{self, Kind, Owner};
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::{check_teller, wrong_phase_error};
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::paper_count::count::new_paper_count;
 use crate::voting::results::paper_count::drafts;
 use crate::voting::results::rulings;
-use crate::{CommunityAccess, Context, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 /// Authorizes a request to count paper ballots. A recount is not limited to tellers.
 pub fn authorize_counting(

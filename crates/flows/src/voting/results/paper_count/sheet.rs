@@ -1,21 +1,18 @@
 //! The count sheet of the paper ballots (纸质选票计票单). Both tellers sign it by hand; it is then
 //! sealed and logged.
 
-use yepiao_assembly::course::Phase;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
 use yepiao_election::parameters::Question;
-use yepiao_store::Timestamp;
 use yepiao_store::base::file::{File, StoredMediaType};
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::log as logs;
 use yepiao_store::voting::paper::{self, Count, CountMethod};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::wrong_phase_error;
 use crate::voting::convening::log;
@@ -24,9 +21,6 @@ use crate::voting::results::paper_count::count::{find_method, parse_totals};
 use crate::voting::results::paper_count::state::{count_papers_by_state, to_teller};
 use crate::voting::results::paper_count::{drafts, recount};
 use crate::voting::results::{counting, disclosure, rulings};
-use crate::{
-    CommunityAccess, Context, Error, OptionExt, Refusal, Result, ResultExt as _, inconsistent,
-};
 
 /// The count on which both tellers agree, and their entries.
 fn load_agreed_count(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Count, Vec<paper::Tally>)> {

@@ -4,16 +4,13 @@
 use std::collections::BTreeMap;
 
 use yepiao_election::paper::{Serials, Teller};
-use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::paper::{self, CountMethod, PaperStatus, Tally};
 
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::balloting::paper::{decrypt_serial, is_superseded, list_replacements};
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::paper_count::count::{CountRestart, find_method, parse_restarts};
 use crate::voting::results::rulings;
-use crate::{Context, Result};
 
 /// The state of a poll's paper ballots.
 pub struct PaperProgress {

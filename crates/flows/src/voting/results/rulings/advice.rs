@@ -1,14 +1,12 @@
 //! Says what to do when the people that a ruling needs are missing or away.
 
 use yepiao_assembly::english::describe_deadline;
-use yepiao_election::language::Text;
-use yepiao_store::Timestamp;
 
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
 use crate::voting::results::rulings::doubts::Dispute;
 use crate::voting::results::rulings::panel::{Panel, Requirement};
 use crate::voting::results::rulings::{Ruling, RulingKind};
-use crate::{Result, ResultExt as _};
 
 /// An invitation from the laptop's menu or the command line links the account to nobody, so it
 /// always adds a person.

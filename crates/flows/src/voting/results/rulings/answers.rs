@@ -1,16 +1,12 @@
 //! Reads who answered which objection from the audit log, because an objection keeps neither its
 //! earlier answers nor their authors.
 
-use serde::Deserialize;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::audit;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::objection::ObjectionDecision;
 
 use crate::accounts::audit::Action;
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 pub(super) struct LoggedAnswer {
     pub(super) objection: i64,

@@ -1,20 +1,19 @@
 //! Carries out confirmed rulings.
 
-use yepiao_assembly::course::Phase;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::objection;
 use yepiao_store::voting::poll_origin::{self, Purpose};
 
 use crate::accounts::two_people::TwoPeople;
+use crate::base::prelude::*;
+use crate::reactions;
 use crate::voting::convening::polls::signed_result::{ItemTotals, SignedResult, Tie};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::rulings::{
     Order, Ruling, RulingKind, RulingState, drop_outdated_proposals, find, list,
 };
 use crate::voting::results::{counting, disclosure, finality, paper_count, repeat};
-use crate::{Context, OptionExt, Result, inconsistent, reactions};
 
 const SECOND_ROUND_REASON: &str = "第一轮的结果已经更正，这一轮不再进行";
 const REPEAT_REASON: &str = "上一次表决的结果已经更正，有关事项已有决定，这次重新表决不再进行";

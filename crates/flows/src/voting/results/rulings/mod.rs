@@ -34,19 +34,16 @@ pub(crate) use overview::{is_disputed, is_pending, is_recount_proposed};
 pub(crate) use panel::{check_may_recount, is_on_panel, list_impartial};
 pub(crate) use proposals::drop_outdated_proposals;
 pub use proposals::{confirm, open_scan, propose, save_scan, withdraw};
-use serde::{Deserialize, Serialize};
-use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::Doubt;
 use yepiao_election::weight::Weight;
+use yepiao_store::text_enum;
 use yepiao_store::voting::paper::Count;
 pub use yepiao_store::voting::ruling::RulingState;
 use yepiao_store::voting::ruling::{self as rows, RulingRow};
-use yepiao_store::{Timestamp, text_enum};
 
 use crate::accounts::two_people::{Person, TwoPeople};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Error, InternalError, Result};
 
 const CONTENT_COLUMN: &str = "rulings.content";
 

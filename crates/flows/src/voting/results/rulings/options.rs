@@ -1,15 +1,14 @@
 //! Lists the rulings that a poll's state allows. Proposals, confirmations and the staff console all
 //! use this list.
 
-use yepiao_assembly::course::Phase;
 use yepiao_store::TextEnum as _;
 
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::rulings::doubts::Dispute;
 use crate::voting::results::rulings::panel::{Panel, Requirement};
 use crate::voting::results::rulings::{Awaited, Proposal, Ruling, RulingKind, RulingState};
 use crate::voting::results::{finality, paper_count, repeat};
-use crate::{Context, Result};
 
 /// A ruling that is possible now.
 #[derive(Debug)]

@@ -6,19 +6,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
-use yepiao_store::TimeDelta;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
 
 use crate::accounts::audit::Action;
+use crate::base::prelude::*;
 use crate::voting::convening::memos::{self, MemoContent};
 use crate::voting::convening::polls::{LockedPoll, Poll};
 use crate::voting::results::rulings::answers::list_answers;
 use crate::voting::results::rulings::panel::{Panel, Requirement};
 use crate::voting::results::rulings::{list, list_impartial};
-use crate::{Context, Result};
 
 /// How long a colleague must remain after a rejection. Otherwise the chair could avoid the warning
 /// by rejecting first and removing everybody a moment later.

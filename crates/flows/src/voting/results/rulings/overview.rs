@@ -1,8 +1,6 @@
 //! Tells a staff member what is in dispute and what they can do about it.
 
-use yepiao_assembly::course::Phase;
-use yepiao_election::language::Text;
-
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::paper_count::counters::Counters;
 use crate::voting::results::rulings::advice::{advise_on_doubt, advise_on_proposal};
@@ -13,7 +11,7 @@ use crate::voting::results::rulings::proposals::{check_confirmer, may_withdraw};
 use crate::voting::results::rulings::{
     Awaited, Ruling, RulingKind, RulingOption, RulingState, list, oversight,
 };
-use crate::{CommunityAccess, Context, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 pub struct Overview {
     pub awaited: Option<Awaited>,

@@ -4,20 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use yepiao_store::accounts::{account, audit as audit_rows, membership};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::poll_staff;
-use yepiao_store::{TimeDelta, Timestamp};
 
 use crate::accounts::audit::Action;
 use crate::accounts::offices;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, TwoPeople};
+use crate::base::prelude::*;
 use crate::voting::balloting::findings;
 use crate::voting::convening::nominations::NomineeNames;
 use crate::voting::convening::polls::{self, Poll};
 use crate::voting::results::rulings::answers::list_answers;
 use crate::voting::results::rulings::{Ruling, RulingKind, RulingState, oversight};
-use crate::{Context, Error, Refusal, Result};
 
 /// How long a proposed recount waits for a supervisor.
 const SUPERVISOR_WAIT: TimeDelta = TimeDelta::days(7);

@@ -4,16 +4,14 @@
 //! so no single colleague can block the others. Orders come from outside, so no other proposal
 //! replaces them.
 
-use yepiao_crypto::hash::Digest;
 use yepiao_store::base::file::StoredMediaType;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::{objection, ruling as rows};
-use zeroize::Zeroizing;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;
-use crate::base::fields;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::rulings::doubts::Dispute;
 use crate::voting::results::rulings::options::{is_open, list_options};
@@ -21,7 +19,6 @@ use crate::voting::results::rulings::panel::{Panel, Requirement};
 use crate::voting::results::rulings::{
     Confirmation, Order, Proposal, Ruling, RulingKind, RulingState, effects, find, list,
 };
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 const MAX_REASON_LEN: usize = 400;
 /// The record format's limit for an order's issuer and number, in characters.

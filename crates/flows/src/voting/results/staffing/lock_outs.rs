@@ -1,19 +1,16 @@
 //! Stops a chair from locking out the colleagues who could overrule her.
 
-use yepiao_assembly::course::Phase;
-use yepiao_store::TimeDelta;
 use yepiao_store::accounts::event::{self, EventKind};
 use yepiao_store::accounts::membership;
-use yepiao_store::ids::AccountId;
 use yepiao_store::upkeep::task;
 
 use crate::accounts::roles::Role;
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::{Person, TwoPeople};
+use crate::base::prelude::*;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::paper_count;
 use crate::voting::results::rulings::{self, oversight};
-use crate::{Context, Refusal, Result};
 
 /// How long a colleague's consent lasts.
 const CONSENT_TTL: TimeDelta = TimeDelta::days(1);

@@ -8,14 +8,13 @@ use yepiao_election::disclosure::Addendum;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::accounts::audit;
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::ids::AccountId;
 use yepiao_store::voting::poll_staff;
 
 use crate::accounts::audit::Action;
+use crate::base::prelude::*;
 use crate::voting::balloting::scales::Scales;
 use crate::voting::convening::nominations::{self, NomineeNames};
 use crate::voting::convening::polls::Poll;
-use crate::{Context, Result};
 
 /// The work that gives somebody a hand in the votes. A known candidate is refused all of it.
 const HANDLING: [Action; 10] = [

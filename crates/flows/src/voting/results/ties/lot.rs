@@ -13,23 +13,19 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::nomination::order::draw::draw;
 use yepiao_assembly::term::Term;
-use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry as LogEntry;
 use yepiao_election::rules::TieRule;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::tie_lot::{self, TieDraw as Row};
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::base::{column, fields};
+use crate::base::prelude::*;
 use crate::voting::convening::log;
 use crate::voting::convening::polls::signed_result::Tie;
 use crate::voting::convening::polls::{self, Poll, lock};
 use crate::voting::results::counting;
-use crate::{CommunityAccess, Context, Error, OptionExt, Refusal, Result, reactions};
+use crate::{CommunityAccess, reactions};
 
 /// The announcement of a tie-breaking draw. The log records the digest of its canonical JSON.
 #[derive(Serialize, Deserialize)]

@@ -4,20 +4,19 @@
 //! A re-vote is a [second round](super::second_round) among the tied candidates. No new nominations
 //! are allowed.
 
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::ItemMeaning;
 use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
 use yepiao_election::rules::TieRule;
 use yepiao_election::ruling::Remedy;
-use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_origin::{self, Purpose};
 
+use crate::base::prelude::*;
 use crate::voting::convening::nominations;
 use crate::voting::convening::polls::signed_result::{SignedResult, Tie};
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::counting::{self, Version};
 use crate::voting::results::ties::second_round::{SecondRound, check_result_published};
-use crate::{CommunityAccess, Context, Refusal, Result, reactions};
+use crate::{CommunityAccess, reactions};
 
 /// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does
 /// not need a re-vote.

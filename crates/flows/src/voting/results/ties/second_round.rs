@@ -6,18 +6,17 @@
 //! everybody knows them, and it needs its own quorum.
 
 use yepiao_assembly::convener::Convener;
-use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::{ItemMeaning, PollMeaning};
 use yepiao_election::package::AgendaItem;
 use yepiao_store::voting::poll::{self, Poll as Row};
 use yepiao_store::voting::poll_origin::Purpose;
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action as Entry};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::voting::balloting::team;
 use crate::voting::convening::polls::{self, LockedPoll, Poll};
 use crate::voting::results::next_vote;
-use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Refuses until the first round's result is public.
 pub(super) const fn check_result_published(first_round: &Poll) -> Result<(), Refusal> {

@@ -10,17 +10,12 @@ use std::collections::HashMap;
 pub use registrations::Registration;
 use state::Paper;
 pub use state::{HomeState, Mark, NextAction};
-use yepiao_assembly::course::Phase;
-use yepiao_election::roll::UnitAddress;
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::account;
-use yepiao_store::ids::OwnerId;
 use yepiao_store::voting::paper::PaperStatus;
 use yepiao_store::voting::{home, paper, voter};
-use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
-use crate::base::column;
+use crate::base::prelude::*;
 use crate::owners::rolls::{self, unknown};
 use crate::voting::balloting::casting::insight::Insight;
 use crate::voting::balloting::check_offer;
@@ -29,7 +24,7 @@ use crate::voting::balloting::doors::unreachable::DeliveryNotices;
 use crate::voting::balloting::doors::{self, Household};
 use crate::voting::balloting::opening::deliveries::{self, Filter};
 use crate::voting::convening::polls::{self, Poll};
-use crate::{CommunityAccess, Context, OptionExt as _, Permission, Refusal, Result};
+use crate::{CommunityAccess, Permission};
 
 /// Number of homes read at once while looking for matches.
 const BATCH_SIZE: i64 = 1000;
