@@ -88,6 +88,7 @@ enum_schemas!(
     outcome::MatterVerdict,
     outcome::Subject as "ItemSubject",
     package::CommitteeVote,
+    package::Scope as "ElectionScope": "Which seats the election fills.",
     roll::AreaBasis,
     roll::Facet as "RollFacet",
     roll::IdentityKind,

@@ -13,10 +13,10 @@ use yepiao_crypto::hash::Digest;
 
 use crate::channels::line::{is_plain_name, minute};
 
-/// Describes how one paper ballot was submitted.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// A line of `envelopes.jsonl`, which describes how one paper ballot was submitted.
+#[derive(Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct EnvelopeNote {
+pub struct Note {
     /// The index of the `paper` log entry.
     pub index: u64,
     /// Set if a proxy signed the envelope.
@@ -29,22 +29,6 @@ pub struct EnvelopeNote {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub help: Option<Help>,
     /// Set if the envelope was entered late.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub afterwards: Option<LaterEntry>,
-}
-
-/// A line of `envelopes.jsonl`. It adds the ballot box to [`EnvelopeNote`], which is public API and
-/// cannot gain fields.
-#[derive(Default, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Note {
-    pub index: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub proxy: Option<Representation>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub guardian: Option<Representation>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub help: Option<Help>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub afterwards: Option<LaterEntry>,
     /// The ballot box that held the envelope. If set, `afterwards` records when the box was sealed
@@ -107,12 +91,6 @@ impl Note {
             None
         }
     }
-
-    /// Converts the note to the type used in reports.
-    pub(crate) fn without_box(self) -> EnvelopeNote {
-        let Self { index, proxy, guardian, help, afterwards, .. } = self;
-        EnvelopeNote { index, proxy, guardian, help, afterwards }
-    }
 }
 
 fn are_two_distinct_names(names: &[String]) -> bool {
@@ -168,8 +146,8 @@ pub struct EnvelopeCounts {
 
 impl EnvelopeCounts {
     /// Counts notes. `None` if there are none.
-    pub fn of(notes: &[EnvelopeNote]) -> Option<Self> {
-        let count = |has: fn(&&EnvelopeNote) -> bool| notes.iter().filter(has).count();
+    pub fn of(notes: &[Note]) -> Option<Self> {
+        let count = |has: fn(&&Note) -> bool| notes.iter().filter(has).count();
         (!notes.is_empty()).then(|| Self {
             proxy: count(|note| note.proxy.is_some()),
             guardian: count(|note| note.guardian.is_some()),

@@ -64,10 +64,9 @@ impl Purpose {
     }
 }
 
-/// The `typ` and size limit of a document. [`Purpose`] is part of the stable API, so newer documents
-/// have only this.
+/// The `typ` and size limit of a document.
 #[derive(Clone, Copy)]
-pub(crate) struct Format {
+pub struct Format {
     pub(crate) typ: &'static str,
     pub(crate) max_bytes: usize,
 }
@@ -150,19 +149,11 @@ pub fn key_id(key: &VerifyingKey) -> String {
 
 /// Signs a document.
 pub fn sign<T: Serialize>(
-    purpose: Purpose,
+    format: impl Into<Format>,
     key: &SigningKey,
     payload: &T,
 ) -> Result<String, JsonFault> {
-    sign_as(purpose.into(), key, payload)
-}
-
-pub(crate) fn sign_as<T: Serialize>(
-    format: Format,
-    key: &SigningKey,
-    payload: &T,
-) -> Result<String, JsonFault> {
-    let header = Header::new(format, &key.verifying_key()).text()?;
+    let header = Header::new(format.into(), &key.verifying_key()).text()?;
     let mut text = format!("{header}.{}", URL_SAFE_NO_PAD.encode(to_jcs(payload)?));
     let signature = URL_SAFE_NO_PAD.encode(key.sign(text.as_bytes()));
     text.push('.');
@@ -172,15 +163,7 @@ pub(crate) fn sign_as<T: Serialize>(
 
 /// Verifies a document's purpose and signature, and parses its payload.
 pub fn open<T: Serialize + DeserializeOwned>(
-    purpose: Purpose,
-    key: &VerifyingKey,
-    bytes: &[u8],
-) -> Result<T, JwsFault> {
-    open_as(purpose.into(), key, bytes)
-}
-
-pub(crate) fn open_as<T: Serialize + DeserializeOwned>(
-    format: Format,
+    format: impl Into<Format>,
     key: &VerifyingKey,
     bytes: &[u8],
 ) -> Result<T, JwsFault> {

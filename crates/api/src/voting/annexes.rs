@@ -103,20 +103,12 @@ async fn download_annex(call: StaffCall, path: PathParams<AnnexPath>) -> Answer 
     path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
     tag = "public",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "The file",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_public_annex(call: Call, path: PathParams<PublicAnnexPath>) -> Answer {
     let (title, annex) = call

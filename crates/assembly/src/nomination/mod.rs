@@ -107,21 +107,6 @@ pub enum NominationRefusal {
     Review(ReviewRefusal),
 }
 
-impl NominationRefusal {
-    /// The stable code.
-    pub const fn code(&self) -> &'static str {
-        match self {
-            Self::Lacks(_) => "form_lacks",
-            Self::Conflict(conflict) => conflict.code(),
-            Self::Recommenders => "recommenders",
-            Self::NoConsent => "no_consent",
-            Self::Withdrawn => "withdrawn",
-            Self::WrongPhase(_) => "wrong_state",
-            Self::Review(refusal) => refusal.code(),
-        }
-    }
-}
-
 /// The context needed to validate a nomination.
 #[derive(Debug, Clone, Copy)]
 pub struct Circumstances<'a> {
@@ -264,12 +249,6 @@ impl Nomination {
             (None, true, ReviewOutcome::Accepted) => Standing::Accepted,
             (None, true, ReviewOutcome::Rejected) => Standing::Rejected,
         }
-    }
-
-    /// Whether it is in review, so that the list of candidates cannot be published yet. A
-    /// recommendation that the nominee has not accepted does not delay the list.
-    pub fn is_undecided(&self) -> bool {
-        matches!(self.standing(), Standing::InReview(_))
     }
 
     /// The candidate as published; `None` unless the nomination is accepted.

@@ -70,7 +70,7 @@ fn accepted() -> Nomination {
 #[test]
 fn two_approvals_turn_a_nomination_into_a_candidate() {
     let nomination = self_nomination();
-    assert_eq!((nomination.standing(), nomination.is_undecided()), (Standing::InReview(2), true));
+    assert_eq!(nomination.standing(), Standing::InReview(2));
 
     let nomination = reviewed(&nomination, [review("li", Verdict::Accept)]);
     assert_eq!(
@@ -153,10 +153,7 @@ fn a_recommended_owner_has_to_agree() {
     let origin = Origin::Owners { voters: vec![4, 17] };
     let nomination =
         Nomination::new(origin, vec![person("zhang")], bare.clone(), NOMINATING).unwrap();
-    assert_eq!(
-        (nomination.standing(), nomination.is_undecided()),
-        (Standing::AwaitsConsent, false)
-    );
+    assert_eq!(nomination.standing(), Standing::AwaitsConsent);
     assert_eq!(
         nomination.review(review("li", Verdict::Accept), &[], Phase::Nominating),
         Err(NominationRefusal::NoConsent)
@@ -169,7 +166,7 @@ fn a_recommended_owner_has_to_agree() {
     // A recommender may not review.
     let refusal =
         nomination.review(review("zhang", Verdict::Accept), &[], Phase::Nominating).unwrap_err();
-    assert_eq!(refusal.code(), "reviewer_partial");
+    assert_eq!(refusal, NominationRefusal::Review(ReviewRefusal::Partial));
 
     for voters in [vec![], vec![4, 4], vec![17, 4]] {
         let refusal =

@@ -16,7 +16,6 @@ use crate::weight::Weight;
 /// The outcome of a choice under one definition of turnout. Offers are identified by their position
 /// in the published list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ChoiceReading {
     /// Those who took part.
     pub took_part: Weight,
@@ -37,7 +36,6 @@ pub struct ChoiceReading {
 
 /// A choice with its totals and outcome.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Choice {
     /// Each offer, decided as a separate proposal.
     pub offers: Vec<Matter>,

@@ -52,7 +52,7 @@ impl Supplement {
         key: &SigningKey,
     ) -> Result<Text<String>, JsonFault> {
         let payload = Payload { certificate, reasons: self.facts.to_reasons()?, size: self.size };
-        let signed = jws::sign_as(FORMAT, key, &payload)?;
+        let signed = jws::sign(FORMAT, key, &payload)?;
 
         let [zh_note, en_note] = NOTES;
         Ok([format!("{zh_note}{zh}"), format!("{en_note}{en}\n{TAG}{signed}\n")])

@@ -2,6 +2,22 @@
 
 use std::ops::Range;
 
+use utoipa::openapi::RefOr;
+use utoipa::openapi::path::Operation;
+
+use super::document;
+
+/// Describes the 206 response of an operation that accepts `Range`. It has the same media types and
+/// headers as the whole file.
+pub(super) fn describe_partial_response(operation: &mut Operation) {
+    let accepts_range = document::parameters(operation).any(|parameter| parameter.name == "Range");
+    let responses = &mut operation.responses.responses;
+    if accepts_range && let Some(RefOr::T(mut partial)) = responses.get("200").cloned() {
+        "The requested range".clone_into(&mut partial.description);
+        responses.insert("206".to_owned(), RefOr::T(partial));
+    }
+}
+
 /// The requested part of a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RequestedRange {

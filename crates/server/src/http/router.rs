@@ -18,6 +18,7 @@ use utoipa_actix_web::OpenApiFactory;
 use crate::http::access::{Access, Declaration, Declares, Policy};
 use crate::http::call::Answer;
 use crate::http::document::{self, Argument, Inputs};
+use crate::http::range;
 
 /// Adds handlers to a [`Router`], with the method and path of their `#[utoipa::path]`. Each needs a
 /// declaration of [who may call it](crate::http::access). The tag is for those that name none.
@@ -73,6 +74,7 @@ impl RouteDescription {
                 let Some(operation) = slot else { continue };
                 operation.tags.get_or_insert_with(|| vec![self.default_tag.to_owned()]);
                 inputs.add_to(path, operation);
+                range::describe_partial_response(operation);
             }
         }
         document::describe_access(&mut paths, self.declaration.find_policy());

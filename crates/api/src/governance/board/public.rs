@@ -344,20 +344,12 @@ fn list_final_shares(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "The file",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_entry_annex(call: Call, path: PathParams<EntryAnnexPath>) -> Answer {
     let annex_future = call.query_anonymous_value(move |ctx| {

@@ -168,20 +168,12 @@ async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "The file",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Answer {
     let annex_future = call.query_anonymous_value(move |ctx| {

@@ -58,22 +58,13 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/public/polls/{poll}/record",
     operation_id = "record",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "A ZIP archive",
-            body = Vec<u8>,
-            content_type = "application/zip",
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            body = Vec<u8>,
-            content_type = "application/zip",
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "A ZIP archive",
+        body = Vec<u8>,
+        content_type = "application/zip",
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_record(
     call: Call,
@@ -91,22 +82,13 @@ async fn download_record(
     path = "/api/v1/public/polls/{poll}/people.bel",
     operation_id = "people",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "An archive",
-            body = Vec<u8>,
-            content_type = "application/octet-stream",
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            body = Vec<u8>,
-            content_type = "application/octet-stream",
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "An archive",
+        body = Vec<u8>,
+        content_type = "application/octet-stream",
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_file(call, path.into_inner().poll, FileKind::People, Version::Current).await
@@ -121,22 +103,13 @@ async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -
     path = "/api/v1/public/polls/{poll}/area.bel",
     operation_id = "area",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "An archive",
-            body = Vec<u8>,
-            content_type = "application/octet-stream",
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            body = Vec<u8>,
-            content_type = "application/octet-stream",
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "An archive",
+        body = Vec<u8>,
+        content_type = "application/octet-stream",
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_area_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     serve_file(call, path.into_inner().poll, FileKind::Area, Version::Current).await

@@ -23,22 +23,13 @@ pub(super) fn routes(router: &mut Router) {
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/record",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "A ZIP archive",
-            body = Vec<u8>,
-            content_type = "application/zip",
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            body = Vec<u8>,
-            content_type = "application/zip",
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "A ZIP archive",
+        body = Vec<u8>,
+        content_type = "application/zip",
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_full_record(
     call: StaffCall,
@@ -63,22 +54,13 @@ async fn download_full_record(
         ("Yepiao-Secret" = String, Header, description = "The part of the trustee's link after `#`"),
         ("Range" = Option<String>, Header, description = "A single range of bytes")
     ),
-    responses(
-        (
-            status = 200,
-            description = "A ZIP archive",
-            body = Vec<u8>,
-            content_type = "application/zip",
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            body = Vec<u8>,
-            content_type = "application/zip",
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "A ZIP archive",
+        body = Vec<u8>,
+        content_type = "application/zip",
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_trustee_record(call: Call) -> Answer {
     call.check_attempt_limit()?;

@@ -21,7 +21,7 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::outcome::Subject;
-use yepiao_election::package::{AgendaMatter, ChoiceItem};
+use yepiao_election::package::{AgendaMatter, ChoiceItem, Scope};
 use yepiao_flows::accounts::access::CommunityAccess;
 use yepiao_flows::voting::convening::polls;
 use yepiao_server::http::body::{Body, LARGE_BODY_LIMIT};
@@ -29,7 +29,7 @@ use yepiao_server::parse_cursor_key;
 use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::{Annex, NewOffer, ScopePart, convert_all};
 use yepiao_server::views::meaning::ItemMeaning;
-use yepiao_server::views::polls::{ElectionScope, Poll, poll_reply};
+use yepiao_server::views::polls::{Poll, poll_reply};
 use yepiao_store::Timestamp;
 use yepiao_store::base::cursor::TimeCursor;
 
@@ -99,7 +99,7 @@ enum NewItem {
         #[schema(max_length = 200_000)]
         text: String,
         /// Whether all seats are elected or only vacant ones.
-        scope: ElectionScope,
+        scope: Scope,
         /// Number of seats. Under the national rules, a whole committee has 5, 7, 9 or 11.
         #[schema(minimum = 1)]
         seats: u16,
@@ -172,7 +172,7 @@ impl From<NewItem> for polls::NewItem {
     fn from(item: NewItem) -> Self {
         match item {
             NewItem::Committee { title, text, scope, seats, alternates } => {
-                Self::Committee { title, text, scope: scope.into(), seats, alternates }
+                Self::Committee { title, text, scope, seats, alternates }
             }
             NewItem::Matter { subject, title, text, amount, annexes, .. } => {
                 Self::Matter(AgendaMatter {

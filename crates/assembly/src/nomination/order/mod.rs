@@ -14,4 +14,4 @@ mod tests;
 
 pub use ballot::StrokeOrder;
 pub use name::{Name, compound_surname};
-pub use strokes::{Doubt, Group, agrees, by_strokes, propose_order};
+pub use strokes::{Doubt, Group, by_strokes, propose_order};

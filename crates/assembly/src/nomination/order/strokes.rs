@@ -13,8 +13,7 @@
 //! same strokes (forms of 折, structure 左右/上下/包围: 土 and 士, 田 and 由), characters of which
 //! only the number of strokes is known, unknown characters, and people of the same name. These
 //! cases are not decided here. Candidates who cannot be ordered are returned as one [`Group`] with
-//! its [`Doubt`]; the preparatory group decides on record or draws lots, and [`agrees`] checks that
-//! nothing else was moved.
+//! its [`Doubt`]; the preparatory group decides on record or draws lots.
 //!
 //! Data: `sequences.tsv`, `counts.tsv`, made by `tests/tools/stroke-data` from sources named there;
 //! their sequences were taken only where three sources agree.
@@ -144,24 +143,6 @@ fn proposal_key(part: Part) -> Key {
         }
         None => Key { number: usize::MAX, ..Key::default() },
     }
-}
-
-/// Whether `order` has everyone once and only moves people within their group.
-pub fn agrees(groups: &[Group], order: &[usize]) -> bool {
-    let mut rest = order;
-    for group in groups {
-        let Some((mut here, after)) =
-            rest.split_at_checked(group.members.len()).map(|(here, after)| (here.to_vec(), after))
-        else {
-            return false;
-        };
-        here.sort_unstable();
-        if here != group.members {
-            return false;
-        }
-        rest = after;
-    }
-    rest.is_empty()
 }
 
 /// Sorts `names`, whose parts before `depth` are equal.

@@ -110,22 +110,6 @@ fn proposal_sorts_comparable_names_and_puts_names_without_strokes_last() {
         order.iter().map(|position| list[*position]).collect::<Vec<_>>(),
         ["士二", "土一", "李四", "欧阳明", "周杰", "赵敏", "Bob Jones", "Alice Smith"]
     );
-    assert!(agrees(&groups, &order));
-}
-
-#[test]
-fn manual_order_may_only_move_names_within_their_group() {
-    let groups = by_strokes(&names(&["土一", "丁一", "士一"]));
-    for (order, good) in [
-        (&[1, 0, 2][..], true),
-        (&[1, 2, 0], true),
-        (&[0, 1, 2], false),
-        (&[1, 0], false),
-        (&[1, 0, 0], false),
-        (&[1, 0, 2, 2], false),
-    ] {
-        assert_eq!(agrees(&groups, order), good, "{order:?}");
-    }
 }
 
 fn stroke_order(list: &[&str]) -> StrokeOrder {
@@ -228,7 +212,6 @@ proptest! {
             let mut sorted = members.clone();
             sorted.sort_unstable();
             assert_eq!(sorted, (0..list.len()).collect::<Vec<_>>());
-            assert!(agrees(&groups, &members));
             groups.iter().map(|group| {
                 let mut texts: Vec<String> = group.members.iter().map(
                     |index| list[*index].clone()

@@ -39,7 +39,7 @@ impl PublicCertificate {
 
     /// Verifies a certificate's signature, and returns its payload.
     pub fn open(certificate: &[u8], key: &VerifyingKey) -> Result<Self, JwsFault> {
-        jws::open_as(Self::FORMAT, key, certificate)
+        jws::open(Self::FORMAT, key, certificate)
     }
 
     /// Reads a certificate from the service's own storage, without checking its signature.

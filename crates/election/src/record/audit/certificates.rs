@@ -108,7 +108,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         };
 
         let compare = || {
-            let stated: PublicCertificate = jws::open_as(PublicCertificate::FORMAT, key, bytes)?;
+            let stated: PublicCertificate = jws::open(PublicCertificate::FORMAT, key, bytes)?;
             let mut decision =
                 PublicDecision { roll, ..PublicDecision::of(decision, turnout, rules, strikes)? };
             if self.edition == Edition::Public {

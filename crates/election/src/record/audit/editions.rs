@@ -127,7 +127,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         keys: &Keys,
     ) -> Result<String, RecordFault> {
         let certificate: PublicCertificate =
-            jws::open_as(PublicCertificate::FORMAT, &keys.certificate, public)?;
+            jws::open(PublicCertificate::FORMAT, &keys.certificate, public)?;
         Ok(self.documents.take(certificate.exact)?.to_string())
     }
 

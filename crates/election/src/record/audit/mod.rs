@@ -47,7 +47,7 @@ use crate::channels::public_turnout::PublicTurnout;
 use crate::channels::turnout::count_ballots_by_level;
 use crate::credential::CredentialList;
 use crate::disclosure::{Attested, Facts};
-use crate::envelope::{EnvelopeNote, Note};
+use crate::envelope::Note;
 use crate::head_counts::Edition;
 use crate::log::closing::{Closing, Statement};
 use crate::log::leaf::State;
@@ -87,8 +87,7 @@ pub struct AuditedRecord {
     /// The candidates struck off after the announcement.
     pub strikes: Vec<Strike>,
     /// Notes on envelopes that involved a proxy, guardian or helper, or were entered late.
-    pub envelopes: Vec<EnvelopeNote>,
-    boxed_envelopes: usize,
+    pub envelopes: Vec<Note>,
     /// The losses that the log declares after a restore from backup.
     pub losses: Vec<Loss>,
     /// The lost ballots whose receipts were handed in. In a public record, each has an area of 1.
@@ -139,8 +138,8 @@ impl AuditedRecord {
     }
 
     /// How many of the [`Self::envelopes`] came from a ballot box.
-    pub const fn boxed_envelopes(&self) -> usize {
-        self.boxed_envelopes
+    pub fn boxed_envelopes(&self) -> usize {
+        self.envelopes.iter().filter(|note| note.ballot_box.is_some()).count()
     }
 
     /// The area with which a voter's ballot was counted. Only a full record shows it.
@@ -662,8 +661,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             losses: self.losses,
             lost_votes: None,
             strikes,
-            boxed_envelopes: envelopes.iter().filter(|note| note.ballot_box.is_some()).count(),
-            envelopes: envelopes.into_iter().map(Note::without_box).collect(),
+            envelopes,
             rulings_as_written: match self.format {
                 RecordFormat::Single => self.rulings.clone(),
                 RecordFormat::TwoEditions => {

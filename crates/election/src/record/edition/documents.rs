@@ -26,7 +26,7 @@ impl PublicSheet {
     pub(super) const FORMAT: Format = Format { typ: "yepiao-paper-v2+jws", max_bytes: 2 << 20 };
 
     pub(crate) fn open(bytes: &[u8], key: &VerifyingKey) -> Result<Self, JwsFault> {
-        jws::open_as(Self::FORMAT, key, bytes)
+        jws::open(Self::FORMAT, key, bytes)
     }
 }
 
@@ -69,7 +69,7 @@ impl PublicSupplement {
         Format { typ: "yepiao-supplement-v2+jws", max_bytes: 256 << 10 };
 
     pub(crate) fn open(bytes: &[u8], key: &VerifyingKey) -> Result<Self, JwsFault> {
-        jws::open_as(Self::FORMAT, key, bytes)
+        jws::open(Self::FORMAT, key, bytes)
     }
 }
 
@@ -92,11 +92,11 @@ impl Approval {
 }
 
 pub(crate) fn open_approvals(bytes: &[u8], key: &VerifyingKey) -> Result<Vec<Approval>, JwsFault> {
-    jws::open_as(APPROVALS, key, bytes)
+    jws::open(APPROVALS, key, bytes)
 }
 
 pub(crate) fn open_facts(bytes: &[u8], key: &VerifyingKey) -> Result<Statement, JwsFault> {
-    jws::open_as(EXACT_FACTS, key, bytes)
+    jws::open(EXACT_FACTS, key, bytes)
 }
 
 /// Reads exact facts from the service's own storage, without checking their signature.

@@ -75,7 +75,7 @@ impl<'k> Publisher<'k> {
         let sheet = Sheet::open(exact.as_bytes(), &self.paper_key.verifying_key())?;
         let public =
             PublicSheet { sheet: InHeadCounts::of(&sheet)?, exact: self.keep(exact.to_owned()) };
-        Ok(jws::sign_as(PublicSheet::FORMAT, self.paper_key, &public)?)
+        Ok(jws::sign(PublicSheet::FORMAT, self.paper_key, &public)?)
     }
 
     /// Returns the log entry that states these facts, and the exact document that it names.
@@ -91,7 +91,7 @@ impl<'k> Publisher<'k> {
             return Err(PublishError::TooLong);
         }
 
-        let document = jws::sign_as(EXACT_FACTS, self.certificate_key, &statement)?;
+        let document = jws::sign(EXACT_FACTS, self.certificate_key, &statement)?;
         Ok((Entry::Facts { facts, exact: self.keep(document.clone()), turnout }, document))
     }
 
@@ -110,7 +110,7 @@ impl<'k> Publisher<'k> {
             let exact = publisher.keep(exact.to_owned());
             let payload = PublicCertificate { decision, exact, correction };
             let key = publisher.certificate_key;
-            Ok::<_, PublishError>(jws::sign_as(PublicCertificate::FORMAT, key, &payload)?)
+            Ok::<_, PublishError>(jws::sign(PublicCertificate::FORMAT, key, &payload)?)
         };
 
         let original = certify(self, 0, None)?;
@@ -135,7 +135,7 @@ impl<'k> Publisher<'k> {
             Remedy::Recount { sheet } => Remedy::Recount { sheet: self.sheet(sheet)? },
             other => other.clone(),
         };
-        let facts = jws::sign_as(EXACT_FACTS, self.certificate_key, &exact.facts)?;
+        let facts = jws::sign(EXACT_FACTS, self.certificate_key, &exact.facts)?;
 
         Ok(PublicRuling {
             remedy,
@@ -158,7 +158,7 @@ impl<'k> Publisher<'k> {
         disclosure: &Disclosure,
     ) -> Result<String, PublishError> {
         let statement = Statement::from(disclosure.facts.clone());
-        let exact = jws::sign_as(EXACT_FACTS, self.certificate_key, &statement)?;
+        let exact = jws::sign(EXACT_FACTS, self.certificate_key, &statement)?;
         let payload = PublicSupplement {
             certificate: Digest::of(certificate.as_bytes()),
             size,
@@ -166,7 +166,7 @@ impl<'k> Publisher<'k> {
             exact: self.keep(exact),
             items: disclosure.items.iter().map(ItemDisclosure::effect).collect(),
         };
-        Ok(jws::sign_as(PublicSupplement::FORMAT, self.certificate_key, &payload)?)
+        Ok(jws::sign(PublicSupplement::FORMAT, self.certificate_key, &payload)?)
     }
 
     /// Signs `exact/approvals.jws`, which has the witnesses of these lines.
@@ -178,7 +178,7 @@ impl<'k> Publisher<'k> {
         };
         let approvals: Vec<Approval> =
             lines.iter().map(to_approval).filter(Approval::has_content).collect();
-        Ok(jws::sign_as(APPROVALS, self.certificate_key, &approvals)?)
+        Ok(jws::sign(APPROVALS, self.certificate_key, &approvals)?)
     }
 
     /// Returns `exact/documents.jsonl`.

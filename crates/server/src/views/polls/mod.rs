@@ -45,25 +45,6 @@ impl From<Text<&str>> for BilingualText {
     }
 }
 
-/// Which seats the election fills.
-#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum ElectionScope {
-    /// The whole committee, which has an odd number of seats.
-    Whole,
-    /// Only the vacant seats are filled (补选).
-    Vacancies,
-}
-
-impl From<ElectionScope> for Scope {
-    fn from(scope: ElectionScope) -> Self {
-        match scope {
-            ElectionScope::Whole => Self::Whole,
-            ElectionScope::Vacancies => Self::Vacancies,
-        }
-    }
-}
-
 /// A published candidate.
 #[derive(Serialize, ToSchema)]
 pub struct Candidate {
@@ -94,7 +75,7 @@ pub enum PollItem {
         /// The question as printed on the ballot.
         title: String,
         text: String,
-        scope: ElectionScope,
+        scope: Scope,
         seats: u16,
         /// Maximum number of alternates (候补).
         alternates: u16,
@@ -158,10 +139,7 @@ fn item_view(poll: &polls::Poll, position: usize, poll_item: &AgendaItem) -> Pol
         AgendaItem::Committee(item) => PollItem::Committee {
             title: item.title.clone(),
             text: item.text.clone(),
-            scope: match item.scope {
-                Scope::Whole => ElectionScope::Whole,
-                Scope::Vacancies => ElectionScope::Vacancies,
-            },
+            scope: item.scope,
             seats: item.seats,
             alternates: item.alternates,
             vote: item.vote,
