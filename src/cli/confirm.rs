@@ -56,7 +56,7 @@ pub(super) fn confirm_value(
     if let Some(given) = given {
         let fault = describe_mismatch(given);
         return Ok(fault.map_or(Confirmation::Right, |fault| {
-            super::terminal::print_error(&fault);
+            print_error(&fault);
             Confirmation::Wrong
         }));
     }
@@ -64,7 +64,7 @@ pub(super) fn confirm_value(
     for _ in 0..ATTEMPTS {
         let Some(typed) = ask(prompt, lang)? else { return Ok(Confirmation::Nothing) };
         let Some(fault) = describe_mismatch(&typed) else { return Ok(Confirmation::Right) };
-        super::terminal::print_error(&fault);
+        print_error(&fault);
     }
     Ok(Confirmation::Wrong)
 }

@@ -113,5 +113,5 @@ pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Comman
         StartFault::Machine(_) => lang.pick("系统出错", "machine"),
         StartFault::Refused(_) => lang.pick("不能这样做", "refused"),
     };
-    CommandError(format!("{heading}: {}", super::terminal::printable(&fault.to_string(), 400)))
+    CommandError(format!("{heading}: {}", printable(&fault.to_string(), 400)))
 }

@@ -215,7 +215,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
         None => ask::choices(questions, lang)?,
         Some(path) => read_choices(&files::read_text(path, lang)?, questions).ok_or_else(|| {
             let what = lang.select(CHOICES_FORMAT);
-            CommandError(format!("{}: {what}", super::terminal::shown(path)))
+            CommandError(format!("{}: {what}", shown(path)))
         })?,
     };
 

@@ -15,7 +15,6 @@ use yepiao::election::log::note::{KeyKind, NoteSigner};
 use yepiao::election::log::opening::{Cosigner, Credentials, Keys, Maker, Opening};
 use yepiao::election::log::rules::{Rules, Schedule};
 use yepiao::election::outcome::Subject;
-use yepiao::election::package::Agenda;
 use yepiao::election::package::{Agenda, AgendaItem, AgendaMatter};
 use yepiao::election::parameters::{Election, Parameters};
 use yepiao::election::participants::ceremony::{

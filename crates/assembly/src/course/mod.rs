@@ -177,8 +177,8 @@ impl Course {
         }
     }
 
-    /// Performs `act` and returns the next state. `evidence` has the posting records and a reason for
-    /// each waived period. The act's own reason can waive at most one.
+    /// Performs `act` and returns the next state. `evidence` has the posting records and a reason
+    /// for each waived period. The act's own reason can waive at most one.
     pub fn apply(
         &self,
         act: &Act,

@@ -74,8 +74,8 @@ pub fn root(leaf_hashes: &[Digest]) -> Digest {
 /// A range of leaves whose root is one of the hashes in a proof.
 pub type Leaves = std::ops::Range<u64>;
 
-/// Returns the leaf ranges whose roots prove that leaf `index` is in the tree: the siblings from the
-/// leaf to the root (`PATH` in RFC 6962 section 2.1.1). `None` if there is no such leaf.
+/// Returns the leaf ranges whose roots prove that leaf `index` is in the tree: the siblings from
+/// the leaf to the root (`PATH` in RFC 6962 section 2.1.1). `None` if there is no such leaf.
 pub fn inclusion_ranges(index: u64, size: u64) -> Option<Vec<Leaves>> {
     if index >= size {
         return None;

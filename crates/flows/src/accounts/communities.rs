@@ -98,8 +98,8 @@ fn rules(community: &Community) -> Result<RuleSet> {
 
 /// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if
 /// the group's formation date is unknown, or if the rule set has no holiday data for that year.
-pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>> {
-    let Some(formed_on) = community.group_formed_on.map(jiff::civil::Date::from) else {
+pub fn group_deadline(community: &Community) -> Result<Option<Date>> {
+    let Some(formed_on) = community.group_formed_on.map(Date::from) else {
         return Ok(None);
     };
 
@@ -109,7 +109,7 @@ pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>
 }
 
 /// Today's date in the community.
-pub fn local_date(community: &Community, now: Timestamp) -> Result<jiff::civil::Date> {
+pub fn local_date(community: &Community, now: Timestamp) -> Result<Date> {
     let out_of_range = |error: jiff::Error| InternalError::Failed {
         context: "a time beyond the calendar",
         cause: error.to_string().into(),
@@ -142,7 +142,7 @@ impl CommunityInput {
         let time_zone = Some(self.time_zone)
             .filter(|zone| zone.iter().all(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone)))
             .ok_or(Refusal::Field { field: "time_zone", reason: FieldError::Unknown });
-        let parse_day = |text: String| text.parse::<jiff::civil::Date>().map(StoredDate::from);
+        let parse_day = |text: String| text.parse::<Date>().map(StoredDate::from);
         let group_formed_on =
             self.group_formed_on.map(|day| day.map(parse_day).transpose()).transpose().map_err(
                 |_| Refusal::Field { field: "group_formed_on", reason: FieldError::NotADate },

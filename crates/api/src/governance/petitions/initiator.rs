@@ -191,9 +191,7 @@ fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswe
     call.query_anonymous(move |ctx| {
         let issued = match initiator::Initiator::from_check(ctx, &path.community, &owner_pass) {
             Ok((proven, _)) => Some(proven.write_pass(ctx, &path.community)?),
-            Err(yepiao_flows::Error::Refused(_)) => {
-                remembered::resume(ctx, &path.community, &cookie.value)?
-            }
+            Err(Error::Refused(_)) => remembered::resume(ctx, &path.community, &cookie.value)?,
             Err(error) => return Err(error.into()),
         };
 

@@ -268,8 +268,8 @@ pub(super) struct PublicNotice {
 impl PublicNotice {
     pub(super) fn new(ctx: &mut Context<'_>, notice: notice_records::Notice) -> Result<Self> {
         let now = ctx.now;
-        let posting_status = notice_records::posting_summary(ctx, &notice, now)?
-            .ok_or(yepiao_flows::Error::NotFound)?;
+        let posting_status =
+            notice_records::posting_summary(ctx, &notice, now)?.ok_or(Error::NotFound)?;
         Ok(Self {
             relayed_by: notice.find_mark(ctx)?,
             dropped_places: list_dropped_places(&notice),

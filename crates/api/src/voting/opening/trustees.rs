@@ -139,7 +139,7 @@ pub(super) fn to_trustee_link(service: &Service, link: Link) -> TrusteeLink {
     }
 }
 
-fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &PollId) -> Result<TrusteeTable> {
+fn load_ceremony(ctx: &mut Context<'_>, poll: &PollId) -> Result<TrusteeTable> {
     Ok(trustees::load_ceremony_state(ctx, poll)?.ok_or(Error::NotFound)?.into())
 }
 

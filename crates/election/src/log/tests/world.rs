@@ -19,7 +19,6 @@ use crate::log::note::{KeyKind, NoteSigner};
 use crate::log::opening::{Cosigner, Credentials, Keys, Maker, Materials, Opening};
 use crate::log::replay::{History, Replay};
 use crate::log::rules::{ConflictRule, RevoteRule, Rules, Schedule};
-use crate::pair::PairFiles;
 use crate::parameters::{Election, Parameters, Question};
 use crate::trustees::{Item, Pedersen, SignedMessage, TrusteeKey, Trustees};
 
@@ -189,11 +188,6 @@ impl World {
 
     pub(super) fn new() -> Self {
         Self::with_members(3)
-    }
-
-    pub(super) fn files(&self) -> PairFiles<'_> {
-        let Self { election, trustees, people, area, .. } = self;
-        PairFiles { election, trustees, people, area }
     }
 
     pub(super) fn election(&self) -> Election {

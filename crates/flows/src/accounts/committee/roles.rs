@@ -344,11 +344,8 @@ pub fn invite_member(
 
         withdraw_invitation(ctx, community, member)?;
         let role = if member.office == Office::Director { Role::Chair } else { Role::Member };
-        let link = create_link(
-            ctx,
-            role,
-            Some(member.name.chars().take(crate::base::fields::MAX_NAME_LEN).collect()),
-        )?;
+        let link =
+            create_link(ctx, role, Some(member.name.chars().take(fields::MAX_NAME_LEN).collect()))?;
         member.invitation = Some(link.id.to_string());
         member.is_invited_by_chair = is_by_chair;
         link

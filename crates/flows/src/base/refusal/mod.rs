@@ -73,9 +73,9 @@ join_tables! {
 
 impl Refusal {
     /// Adds a list of what has to be corrected to the refusal's usual text.
-    pub(crate) fn with_fields(self, fields: Vec<InvalidField>) -> crate::Error {
+    pub(crate) fn with_fields(self, fields: Vec<InvalidField>) -> Error {
         let explanation = Explanation { messages: self.describe().text, latest: None, fields };
-        crate::Error::Explained(self, Box::new(explanation))
+        Error::Explained(self, Box::new(explanation))
     }
 }
 

@@ -60,7 +60,7 @@ pub struct ImportDraft {
     /// The counting rule from the community's rule set.
     pub counting: Counting,
     /// The community's local date.
-    pub today: jiff::civil::Date,
+    pub today: Date,
     /// Data that helps to interpret this file. It comes from the community's earlier files and its
     /// stored roll.
     estate: Estate,
@@ -121,7 +121,7 @@ pub fn load(
 pub(super) fn counting_rule_and_today(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-) -> Result<(Counting, jiff::civil::Date)> {
+) -> Result<(Counting, Date)> {
     let community = communities::get(ctx, access)?;
     let counting = Counting { parking_as_area: community_rules::counts_parking(ctx, &community)? };
     Ok((counting, communities::local_date(&community, ctx.now)?))

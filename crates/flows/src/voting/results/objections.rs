@@ -163,11 +163,8 @@ pub fn find(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Objection
 }
 
 /// The objector's name, normalised like names on the roll, for searching.
-pub fn objector_name(
-    ctx: &Context<'_>,
-    objection: &Objection,
-) -> Result<zeroize::Zeroizing<String>> {
-    Ok(zeroize::Zeroizing::new(typed::name(&decrypt_objector(ctx, objection)?.name)))
+pub fn objector_name(ctx: &Context<'_>, objection: &Objection) -> Result<Zeroizing<String>> {
+    Ok(Zeroizing::new(typed::name(&decrypt_objector(ctx, objection)?.name)))
 }
 
 fn decrypt_objector(ctx: &Context<'_>, objection: &Objection) -> Result<Objector> {

@@ -145,7 +145,7 @@ fn load(
 ) -> Result<Household> {
     let Some(summary) = deliveries::find_by_voter(ctx, access, poll, number)? else {
         return Err(if access.allowed_buildings().is_some() {
-            crate::Refusal::OtherBuilding.into()
+            Refusal::OtherBuilding.into()
         } else {
             Error::NotFound
         });

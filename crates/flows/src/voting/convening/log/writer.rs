@@ -466,7 +466,7 @@ fn problem_to_error(problem: LogProblem) -> Error {
         | LogProblem::SheetAgain(_)
         | LogProblem::State(_) => Refusal::LogOrder.into(),
         LogProblem::Words { field, .. } => {
-            Refusal::Field { field, reason: crate::FieldError::Characters }.into()
+            Refusal::Field { field, reason: FieldError::Characters }.into()
         }
         LogProblem::Json(_)
         | LogProblem::Index(_)

@@ -50,7 +50,7 @@ pub fn announce(
     let bytes = package.to_bytes().or_corrupt("announced_packages.package")?;
     let row = AnnouncedPackage {
         poll_id: poll.row.id.clone(),
-        digest: yepiao_crypto::hash::Digest::of(&bytes).to_string(),
+        digest: Digest::of(&bytes).to_string(),
         package: String::from_utf8(bytes).or_corrupt("announced_packages.package")?,
     };
     published::save_package(ctx.conn, &row)?;

@@ -111,7 +111,7 @@ fn missing_year_for_new_polls(
 
 fn first_missing_year(rules: &RuleSet, now: Timestamp, until: Timestamp) -> Option<i16> {
     let calendar = &rules.rules().calendar.value;
-    let year = |at: Timestamp| calendar.date_at(at.as_millis()).ok().map(jiff::civil::Date::year);
+    let year = |at: Timestamp| calendar.date_at(at.as_millis()).ok().map(Date::year);
     let first = year(now)?;
     let last = year(until + LOOKAHEAD)?;
     (first..=last).find(|year| !calendar.years.contains(year))
