@@ -132,7 +132,9 @@ impl Case {
         if report.is_valid() {
             return fail("ACCEPTED");
         }
-        let Some(ran) = report.of(check).filter(|ran| ran.status == Status::Failed) else {
+        let Some(ran) =
+            report.checks.iter().find(|ran| ran.check == check && ran.status == Status::Failed)
+        else {
             return fail(&format!("{check:?} did not fail"));
         };
 
