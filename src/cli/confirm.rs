@@ -7,10 +7,8 @@
 use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 
 use yepiao_crypto::hash::Digest;
-use yepiao_election::language::Language;
 
-use super::CommandError;
-use super::terminal::printable;
+use crate::cli::prelude::*;
 
 /// The maximum length of an input line.
 const MAX_LINE_BYTES: u64 = 4096;
@@ -58,7 +56,7 @@ pub(super) fn confirm_value(
     if let Some(given) = given {
         let fault = describe_mismatch(given);
         return Ok(fault.map_or(Confirmation::Right, |fault| {
-            super::terminal::print_error(&fault);
+            print_error(&fault);
             Confirmation::Wrong
         }));
     }
@@ -66,7 +64,7 @@ pub(super) fn confirm_value(
     for _ in 0..ATTEMPTS {
         let Some(typed) = ask(prompt, lang)? else { return Ok(Confirmation::Nothing) };
         let Some(fault) = describe_mismatch(&typed) else { return Ok(Confirmation::Right) };
-        super::terminal::print_error(&fault);
+        print_error(&fault);
     }
     Ok(Confirmation::Wrong)
 }

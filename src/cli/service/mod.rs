@@ -28,11 +28,10 @@ mod sms;
 mod strip_pdf;
 mod time_stamps;
 
-use clap::{ArgMatches, Command};
-use yepiao_election::language::{Language, Text};
 use yepiao_server::StartFault;
 
-use super::{CommandError, Exit, demo, vote};
+use super::{demo, vote};
+use crate::cli::prelude::*;
 
 const INVALID_PUBLIC_URL: Text = [
     "公开网址（--public-url）不对：请写成 https://vote.example.cn 这样，域名后面不要再加别的。只有 localhost 可以用 http://",
@@ -114,5 +113,5 @@ pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Comman
         StartFault::Machine(_) => lang.pick("系统出错", "machine"),
         StartFault::Refused(_) => lang.pick("不能这样做", "refused"),
     };
-    CommandError(format!("{heading}: {}", super::terminal::printable(&fault.to_string(), 400)))
+    CommandError(format!("{heading}: {}", printable(&fault.to_string(), 400)))
 }

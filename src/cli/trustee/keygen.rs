@@ -1,16 +1,16 @@
 //! `yepiao trustee keygen`: makes a single trustee's key.
 
-use clap::{ArgMatches, Command};
 use yepiao_election::json;
-use yepiao_election::language::Language;
 use yepiao_election::participants::custody::Custody;
 use yepiao_election::trustees::Item;
 
-use super::{key, key_argument, name_argument, path_argument, required};
+use super::{key, key_argument, name_argument};
 use crate::cli::files::NewFile;
-use crate::cli::terminal::{print, printable, shown, wrap_prose};
+use crate::cli::files::{path_option, required_path};
+use crate::cli::prelude::*;
+use crate::cli::terminal::wrap_prose;
 use crate::cli::text::Chinese as _;
-use crate::cli::{CommandError, Exit, passphrase, random, vault};
+use crate::cli::{passphrase, random, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")
@@ -20,7 +20,7 @@ pub(super) fn command(lang: Language) -> Command {
         ))
         .arg(key_argument(lang))
         .arg(
-            path_argument(
+            path_option(
                 "out",
                 "FILE",
                 lang.pick("公开的一半写到此文件", "write the public key here"),
@@ -33,8 +33,8 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
-    let private = required(matches, "key")?;
-    let public = required(matches, "out")?;
+    let private = required_path(matches, "key")?;
+    let public = required_path(matches, "out")?;
     vault::ensure_absent(private, lang)?;
     vault::ensure_absent(public, lang)?;
     let name = matches.get_one::<String>("name").map_or("", String::as_str);

@@ -1,17 +1,12 @@
 //! Uploading and downloading attachments (附件).
 
 use actix_web::web::{Bytes, Payload};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use yepiao_flows::Permission;
 use yepiao_flows::base::files;
 use yepiao_flows::governance::take_downs;
 use yepiao_flows::voting::convening::annexes;
 use yepiao_server::http::download::send_annex;
-use yepiao_server::http::reply;
-use yepiao_server::{Access, Answer, Call, PathParams, Public, Router, StaffCall, add_routes};
+use yepiao_server::prelude::*;
 use yepiao_store::base::file::StoredMediaType;
-use yepiao_store::ids::PollId;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, "polls", {
@@ -108,20 +103,12 @@ async fn download_annex(call: StaffCall, path: PathParams<AnnexPath>) -> Answer 
     path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
     tag = "public",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "The file",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_public_annex(call: Call, path: PathParams<PublicAnnexPath>) -> Answer {
     let (title, annex) = call

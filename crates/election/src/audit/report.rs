@@ -91,6 +91,18 @@ pub enum Status {
     Impossible,
 }
 
+impl Status {
+    /// The stable code.
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::Passed => "passed",
+            Self::Failed => "failed",
+            Self::NotReached => "not_reached",
+            Self::Impossible => "impossible",
+        }
+    }
+}
+
 /// A fault and its location.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
@@ -205,11 +217,6 @@ impl Report {
         let wrong =
             |result: &CheckResult| matches!(result.status, Status::Failed | Status::Impossible);
         self.stage != Stage::Nothing && !self.checks.iter().any(wrong)
-    }
-
-    /// One check's outcome.
-    pub fn of(&self, check: Check) -> Option<&CheckResult> {
-        self.checks.iter().find(|result| result.check == check)
     }
 }
 

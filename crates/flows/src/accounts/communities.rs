@@ -3,19 +3,16 @@
 use yepiao_assembly::place::Place;
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_election::rules::{RuleSet, find_place};
+use yepiao_store::StoredDate;
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office::{self, OfficeKind};
-use yepiao_store::ids::{CommunityId, OfficeId};
-use yepiao_store::{StoredDate, Timestamp};
 
 use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::place_news;
 use crate::accounts::{community_search, offices, rehearsal};
-use crate::base::fields;
-use crate::{
-    Context, Error, Explanation, FieldError, InternalError, OptionExt, Refusal, Result, reactions,
-};
+use crate::base::prelude::*;
+use crate::{Explanation, reactions};
 
 /// The community details entered by an operator, an office's staff or the community's chair.
 #[derive(Debug)]
@@ -101,8 +98,8 @@ fn rules(community: &Community) -> Result<RuleSet> {
 
 /// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if
 /// the group's formation date is unknown, or if the rule set has no holiday data for that year.
-pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>> {
-    let Some(formed_on) = community.group_formed_on.map(jiff::civil::Date::from) else {
+pub fn group_deadline(community: &Community) -> Result<Option<Date>> {
+    let Some(formed_on) = community.group_formed_on.map(Date::from) else {
         return Ok(None);
     };
 
@@ -112,7 +109,7 @@ pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>
 }
 
 /// Today's date in the community.
-pub fn local_date(community: &Community, now: Timestamp) -> Result<jiff::civil::Date> {
+pub fn local_date(community: &Community, now: Timestamp) -> Result<Date> {
     let out_of_range = |error: jiff::Error| InternalError::Failed {
         context: "a time beyond the calendar",
         cause: error.to_string().into(),
@@ -145,7 +142,7 @@ impl CommunityInput {
         let time_zone = Some(self.time_zone)
             .filter(|zone| zone.iter().all(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone)))
             .ok_or(Refusal::Field { field: "time_zone", reason: FieldError::Unknown });
-        let parse_day = |text: String| text.parse::<jiff::civil::Date>().map(StoredDate::from);
+        let parse_day = |text: String| text.parse::<Date>().map(StoredDate::from);
         let group_formed_on =
             self.group_formed_on.map(|day| day.map(parse_day).transpose()).transpose().map_err(
                 |_| Refusal::Field { field: "group_formed_on", reason: FieldError::NotADate },

@@ -1,22 +1,15 @@
 //! Public routes for named lists, and the routes with which an owner responds.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use yepiao_assembly::list::{LineMark, Way};
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::lines::{OwnerComment, RankedLine, Response};
 use yepiao_flows::governance::lists::own::{self, Participation};
 use yepiao_server::http::download::send_annex;
-use yepiao_server::http::reply;
+use yepiao_server::prelude::*;
 use yepiao_server::views::agenda::convert_all;
 use yepiao_server::views::lists::{ListPath, ListView, parse_answers, to_answer_fields};
 use yepiao_server::views::receipts::ListReceipt;
 use yepiao_server::views::rolls::Address;
-use yepiao_server::{
-    Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Public, Rfc3339, Router,
-    add_routes, to_rfc3339,
-};
-use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::governance::lists::comments::ListComment;
 use crate::governance::lists::lines::ListRemark;
@@ -175,20 +168,12 @@ async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
     params(("Range" = Option<String>, Header, description = "A single range of bytes")),
-    responses(
-        (
-            status = 200,
-            description = "The file",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        ),
-        (
-            status = 206,
-            description = "The requested range",
-            content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
-            headers(("ETag" = String))
-        )
-    )
+    responses((
+        status = 200,
+        description = "The file",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))
+    ))
 )]
 async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Answer {
     let annex_future = call.query_anonymous_value(move |ctx| {

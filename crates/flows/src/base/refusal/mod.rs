@@ -25,9 +25,7 @@ use yepiao_assembly::message::quiet::MORNING_HOUR;
 use yepiao_assembly::nomination::conflict::Conflict;
 use yepiao_assembly::nomination::review::ReviewRefusal;
 use yepiao_assembly::roll_import::{AnswersFault, ImportRefusal};
-use yepiao_election::language::Text;
 use yepiao_election::record::MAX_VOTERS;
-use yepiao_store::Timestamp;
 
 pub use self::fields::{FieldError, InvalidField};
 pub use self::samples::Samples;
@@ -37,6 +35,7 @@ use crate::base::limits::{
     MAX_UNFINISHED_LISTS, NEW_NUMBER_WAIT_DAYS, SAFE_PICTURE_PIXELS, STAIR_REMINDER_DAYS,
     UNDO_TAKE_DOWN_DAYS, UNUSED_ANNEX_DAYS,
 };
+use crate::base::prelude::*;
 
 /// How a refusal is reported to the caller.
 pub struct Description {
@@ -74,9 +73,9 @@ join_tables! {
 
 impl Refusal {
     /// Adds a list of what has to be corrected to the refusal's usual text.
-    pub(crate) fn with_fields(self, fields: Vec<InvalidField>) -> crate::Error {
+    pub(crate) fn with_fields(self, fields: Vec<InvalidField>) -> Error {
         let explanation = Explanation { messages: self.describe().text, latest: None, fields };
-        crate::Error::Explained(self, Box::new(explanation))
+        Error::Explained(self, Box::new(explanation))
     }
 }
 

@@ -1,19 +1,16 @@
 //! Loads an import: an uploaded file for a new version of the roll, together with all decisions
 //! about its rows.
 
-use serde::{Deserialize, Serialize};
 use yepiao_assembly::roll_import::{
     Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview,
 };
 use yepiao_election::roll::Counting;
-use yepiao_store::Timestamp;
-use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_store::owners::roll_import::{self, Import, ImportStatus, ImportSummary};
 
+use crate::CommunityAccess;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{communities, community_rules};
-use crate::base::column;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
+use crate::base::prelude::*;
 
 /// Column in which the file's cells are encrypted.
 pub(super) const CELLS_COLUMN: &str = "roll_imports.cells";
@@ -63,7 +60,7 @@ pub struct ImportDraft {
     /// The counting rule from the community's rule set.
     pub counting: Counting,
     /// The community's local date.
-    pub today: jiff::civil::Date,
+    pub today: Date,
     /// Data that helps to interpret this file. It comes from the community's earlier files and its
     /// stored roll.
     estate: Estate,
@@ -124,7 +121,7 @@ pub fn load(
 pub(super) fn counting_rule_and_today(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-) -> Result<(Counting, jiff::civil::Date)> {
+) -> Result<(Counting, Date)> {
     let community = communities::get(ctx, access)?;
     let counting = Counting { parking_as_area: community_rules::counts_parking(ctx, &community)? };
     Ok((counting, communities::local_date(&community, ctx.now)?))

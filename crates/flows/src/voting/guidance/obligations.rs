@@ -4,19 +4,17 @@
 //!
 //! Blockers are found by running the step's own checks, so they cannot disagree with the step.
 
-use yepiao_assembly::course::{
-    Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook, Phase,
-};
+use yepiao_assembly::course::{Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook};
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::role::Role;
-use yepiao_store::ids::{PollId, RollId};
+use yepiao_store::TextEnum;
 use yepiao_store::upkeep::overview::{self, Preparations};
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper;
 use yepiao_store::voting::poll_step::StepAction;
-use yepiao_store::{TextEnum, TimeDelta, Timestamp};
 
 use crate::accounts::rehearsal::is_rehearsal;
+use crate::base::prelude::*;
 use crate::owners::rolls;
 use crate::voting::balloting::opening;
 use crate::voting::balloting::paper::closing;
@@ -25,7 +23,6 @@ use crate::voting::convening::polls::{self, Poll, RollFaults, RollOutline, notic
 use crate::voting::reports::notices::{self, RequiredNotice};
 use crate::voting::results::counting::{self, Progress};
 use crate::voting::results::rulings;
-use crate::{Context, Error, Refusal, Result};
 
 const HALF_HOUR: TimeDelta = TimeDelta::minutes(30);
 
@@ -239,8 +236,7 @@ fn build_chair_step(ctx: &Context<'_>, poll: &Poll, action: Action) -> UpcomingS
 fn build_step_at(actor: Actor, at: Timestamp, poll: &Poll, action: Action) -> UpcomingStep {
     let act = Act { by: actor, at: at.as_millis(), action, override_reason: None };
     let action_name = StepAction::from(&act.action);
-    let Outlook { obstacles, earliest } =
-        poll.course.outlook_with(&act, &poll.notices(), &poll.rules);
+    let Outlook { obstacles, earliest } = poll.course.outlook(&act, &poll.notices(), &poll.rules);
     let voting_window = earliest.as_ref().and_then(|act| match act.action {
         Action::Announce { opens, closes, .. } => {
             Some((Timestamp::from_millis(opens), Timestamp::from_millis(closes)))

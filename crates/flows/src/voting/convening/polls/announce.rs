@@ -3,12 +3,11 @@
 
 use yepiao_assembly::course::{CheckedPackage, CourseRefusal};
 use yepiao_election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
-use yepiao_store::Timestamp;
 use yepiao_store::accounts::community;
-use yepiao_store::ids::RollId;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::published::{self, AnnouncedPackage};
 
+use crate::base::prelude::*;
 use crate::owners::rolls::complete;
 use crate::owners::sms_signature;
 use crate::voting::convening::nominations;
@@ -16,7 +15,6 @@ use crate::voting::convening::polls::{
     Action, CommunityAccess, Context, Error, InternalError, LockedPoll, Poll, Refusal, RollOutline,
     WaiverReasons, apply, offers, roll, roll_check, steps,
 };
-use crate::{Result, ResultExt as _};
 
 /// When the owners vote.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,7 +50,7 @@ pub fn announce(
     let bytes = package.to_bytes().or_corrupt("announced_packages.package")?;
     let row = AnnouncedPackage {
         poll_id: poll.row.id.clone(),
-        digest: yepiao_crypto::hash::Digest::of(&bytes).to_string(),
+        digest: Digest::of(&bytes).to_string(),
         package: String::from_utf8(bytes).or_corrupt("announced_packages.package")?,
     };
     published::save_package(ctx.conn, &row)?;
@@ -73,7 +71,7 @@ pub(crate) fn prepare_announcement(
     if poll.row.candidates.is_some() && nominations::differs_from_published(ctx, poll)? {
         return Err(Refusal::CandidatesChanged.into());
     }
-    let checked = CheckedPackage::from_agenda(&package, &poll.rules)
+    let checked = CheckedPackage::of(&package, &poll.rules)
         .map_err(|fault| package_error(&fault))?
         .with_max_voting_days(poll.find_max_voting_days());
 
