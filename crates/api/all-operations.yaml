@@ -36415,6 +36415,57 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
+webhooks:
+  event:
+    post:
+      tags:
+      - events
+      summary: Receive an event.
+      description: Yepiao posts each event of a community to its webhooks, in order, according to [Standard Webhooks](https://www.standardwebhooks.com). Check the signature with one of that project's libraries, and answer within 15 seconds.
+      operationId: events_receive
+      parameters:
+      - name: webhook-id
+        in: header
+        description: The event's `id`. An event can arrive twice, so ignore ids that you know.
+        required: true
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      - name: webhook-timestamp
+        in: header
+        description: The time of this attempt, in seconds since 1970.
+        required: true
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      - name: webhook-signature
+        in: header
+        description: "`v1,` and the base64 HMAC-SHA256 of `ID.TIMESTAMP.BODY`. The key is the webhook's `secret`, decoded from base64 without its `whsec_` prefix."
+        required: true
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FeedEvent"
+        required: true
+      responses:
+        2XX:
+          description: The event was received, and the next one is posted.
+        "410":
+          description: Nothing more is posted until the operator retries the webhook.
+        default:
+          description: The same event is posted again, and later events wait. Redirects are not followed. `Retry-After` can lengthen the pause, up to an hour.
+      security:
+      - {}
 components:
   schemas:
     AccountSecurity:
@@ -43951,6 +44002,14 @@ components:
         agreed:
           type: integer
           minimum: 0
+        agreed_by_attendance:
+          type: array
+          items:
+            type: integer
+            minimum: 0
+          description: |-
+            The yes votes needed, indexed by the number of members present. Missing where the majority
+            does not depend on attendance.
         agreed_of_seats:
           type: integer
           description: The number of yes votes that would be needed if vacant seats were counted as members.

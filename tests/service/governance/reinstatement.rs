@@ -45,8 +45,8 @@ fn follow_task(community: &TermCommunity<'_>, chair: &Person<'_>) -> Value {
 fn the_preview_of_a_correction_names_the_member_who_would_lose_the_flat(server: &Server) {
     let (community, chair) = set_up(server);
     let units = format!("{}/roll/units", community.path);
-    let unit = chair.get(&format!("{units}?q=102")).ok(200)["items"][0]["id"].take();
     let preview = |owners: Value| {
+        let unit = chair.get(&format!("{units}?q=102")).ok(200)["items"][0]["id"].take();
         let path = format!("{units}/{}/preview", unit.as_str().unwrap());
         let body = json!({ "owners": owners, "reason": "核对产权证" });
         chair.post(&path, &body).ok(200)["affected_members"].take()
@@ -54,6 +54,10 @@ fn the_preview_of_a_correction_names_the_member_who_would_lose_the_flat(server: 
 
     assert_eq!(preview(json!([{ "name": "吴兰" }])), json!(["李四"]));
     assert_eq!(preview(json!([{ "name": "吴兰" }, { "name": "李四" }])), Value::Null);
+
+    let id_number = "990104196705178472";
+    community.correct_owner(&chair, "102", &json!({ "name": "李四", "id_number": id_number }));
+    assert_eq!(preview(json!([{ "name": "李泗", "id_number": id_number }])), Value::Null);
 }
 
 fn correcting_the_roll_reinstates_the_member(server: &Server) {

@@ -12,13 +12,13 @@ use yepiao_crypto::hash::Digest;
 
 use crate::http::headers;
 
-/// A file to send. Its forms are computed on first use, because unpacking and hashing all pages would
-/// slow down every command that opens the service.
+/// A file to send. Its content, digest and encodings are computed on first use, because unpacking
+/// and hashing all pages would slow down every command that opens the service.
 pub(super) struct StaticFile {
     pub(super) media_type: &'static str,
     pub(super) digest: OnceLock<Digest>,
     pub(super) uncompressed: LazyLock<Bytes, Box<dyn FnOnce() -> Bytes + Send>>,
-    /// The gzip-compressed content, if it is smaller than the original.
+    /// The gzip-compressed content, unless the file is not worth compressing.
     pub(super) gzip: OnceLock<Option<Bytes>>,
     /// The Brotli content, if the frontend build produced it.
     pub(super) brotli: Option<Bytes>,

@@ -11741,7 +11741,28 @@ export interface paths {
         trace?: never;
     };
 }
-export type webhooks = Record<string, never>;
+export interface webhooks {
+    event: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Receive an event.
+         * @description Yepiao posts each event of a community to its webhooks, in order, according to [Standard Webhooks](https://www.standardwebhooks.com). Check the signature with one of that project's libraries, and answer within 15 seconds.
+         */
+        post: operations["events_receive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+}
 export interface components {
     schemas: {
         /** @description The security status of the caller's account. */
@@ -15734,6 +15755,11 @@ export interface components {
              */
             absent_votes?: components["schemas"]["Citation"];
             agreed: number;
+            /**
+             * @description The yes votes needed, indexed by the number of members present. Missing where the majority
+             *     does not depend on attendance.
+             */
+            agreed_by_attendance?: number[];
             /** @description The number of yes votes that would be needed if vacant seats were counted as members. */
             agreed_of_seats: number;
             majority_law: components["schemas"]["Citation"];
@@ -49160,6 +49186,49 @@ export interface operations {
             };
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
+        };
+    };
+    events_receive: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id`. An event can arrive twice, so ignore ids that you know. */
+                "webhook-id": string;
+                /** @description The time of this attempt, in seconds since 1970. */
+                "webhook-timestamp": string;
+                /** @description `v1,` and the base64 HMAC-SHA256 of `ID.TIMESTAMP.BODY`. The key is the webhook's `secret`, decoded from base64 without its `whsec_` prefix. */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FeedEvent"];
+            };
+        };
+        responses: {
+            /** @description Nothing more is posted until the operator retries the webhook. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event was received, and the next one is posted. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The same event is posted again, and later events wait. Redirects are not followed. `Retry-After` can lengthen the pause, up to an hour. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
         };
     };
 }

@@ -14,6 +14,7 @@ use crate::owners::rolls::amend::{Amendment, UnitChange, amend, apply_change, fi
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Death, Unit, UnitContent};
 use crate::owners::rolls::effects::{self, Effects};
+use crate::owners::rolls::holders;
 use crate::owners::rolls::reading::{FlatReader, GivenUnit, Source};
 use crate::owners::rolls::registrations::Person;
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
@@ -111,12 +112,15 @@ fn list_affected_members(
     access: &CommunityAccess,
     change: &UnitChange,
 ) -> Result<Vec<String>> {
-    let owners = change.new_content.as_ref().map_or(&[][..], |content| &content.owners);
-    let loses_unit = |holding: &Holding| {
-        holding.unit == change.unit && owners.iter().all(|owner| owner.name != holding.holder.name)
-    };
+    // Only a new owner is evidence of a sale. A missing unit is not.
+    let Some(content) = change.new_content.clone() else { return Ok(Vec::new()) };
+    let unit = holders::to_owned_unit(Unit { address: change.unit.clone(), content });
+    let loses_unit =
+        |holding: &Holding| holding.unit == unit.address && holding.renew(&unit).is_none();
 
+    let (_, today) = committee::load_law_and_today(ctx, access.community())?;
     let mut members = committee::find_current(ctx, access.community())?
+        .filter(|stored_term| !stored_term.term.has_ended(today))
         .map_or_default(|stored_term| stored_term.term.members);
     members.retain(|member| {
         member.left_on().is_none() && member.holding.as_ref().is_some_and(loses_unit)

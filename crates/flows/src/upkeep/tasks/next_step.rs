@@ -32,7 +32,7 @@ use crate::voting::guidance::obligations::CountProgress;
 use crate::voting::guidance::review;
 use crate::voting::reports::filing::{self, FilingWait};
 use crate::voting::results::disclosure::caveats;
-use crate::voting::results::ties;
+use crate::voting::results::{rulings, ties};
 use crate::{Context, Permission, Refusal, Result};
 
 /// Results become final automatically. A task appears only if that has not happened within this
@@ -479,8 +479,11 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
         }
     }
 
-    // Once the result is final, the term asks for this. Until then, a recount could end the tie.
-    if poll.phase() == Phase::Published && ties::awaits_tie_break(ctx, poll)? {
+    // Once the result is final, the term asks for this. A pending ruling could end the tie.
+    if poll.phase() == Phase::Published
+        && ties::awaits_tie_break(ctx, poll)?
+        && rulings::find_awaited(ctx, poll)?.is_none()
+    {
         tasks.push(term::describe_tie(ctx, poll.row.id.clone())?.with_stakes(Stakes::Usual));
     }
     if ties::awaits_alternate_draw(ctx, poll)? {

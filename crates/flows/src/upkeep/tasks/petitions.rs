@@ -236,7 +236,8 @@ pub(super) fn describe_supervision(
             return Ok(task);
         };
 
-        // After the petition's deadline, the delay is counted from that day instead.
+        // Once the petition's deadline has passed, the task is dated from it. A second deadline
+        // would contradict that.
         let words = if plan.today > plan.limit {
             [
                 "请督促业委会新建表决、公布业主名册",

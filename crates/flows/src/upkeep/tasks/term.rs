@@ -203,16 +203,18 @@ pub(super) fn put_reinstatements_first(term: &Term, tasks: &mut Vec<Task>) {
             task.subject.as_ref() == Some(&event.id) || task.member.as_ref() == Some(&event.member)
         })
     };
-    let events: Vec<&String> =
-        term.events().iter().filter(is_in_question).map(|event| &event.id).collect();
+    let events: Vec<&Event> = term.events().iter().filter(is_in_question).collect();
     if events.is_empty() {
         return;
     }
 
+    let mut members = events.iter().filter_map(|event| term.find_member(&event.member));
+    let may_deputy_return = members.any(|member| member.office == Office::Deputy);
+
     tasks.retain(|task| match task.kind {
         TaskKind::Duty(Duty::FillSeat) => false,
-        TaskKind::Duty(_) => task.subject.as_ref().is_none_or(|subject| !events.contains(&subject)),
-        TaskKind::Todo(Todo::ChooseDeputy) => false,
+        TaskKind::Duty(_) => events.iter().all(|event| task.subject.as_ref() != Some(&event.id)),
+        TaskKind::Todo(Todo::ChooseDeputy) => !may_deputy_return,
         TaskKind::Backlog(_) | TaskKind::Todo(_) => true,
     });
     // Two members may be waiting for the same alternate to step down.

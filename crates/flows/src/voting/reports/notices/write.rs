@@ -337,8 +337,8 @@ fn validate(
     Ok((text, errors))
 }
 
-/// A call for candidates needs a deadline, and one that corrects a running call must not close
-/// nominations at once. A single day is no deadline, because old notices have one as a placeholder.
+/// A call for candidates needs a deadline, and must not close nominations at once. A single day is
+/// no deadline, because old notices have one as a placeholder.
 fn find_deadline_fault(
     ctx: &mut Context<'_>,
     poll: &Poll,

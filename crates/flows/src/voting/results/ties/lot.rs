@@ -145,9 +145,10 @@ pub fn find_awaited_draw(ctx: &mut Context<'_>, term: &Term) -> Result<Option<Po
     Ok(None)
 }
 
-/// Whether a draw is announced, and its seed has not been entered.
+/// Whether a draw that settles every tie is announced, and its seed has not been entered.
 pub(crate) fn awaits_seed(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
-    Ok(find_current_draw(ctx, id)?.is_some_and(|row| row.seed.is_none()))
+    Ok(find_current_draw(ctx, id)?.is_some_and(|row| row.seed.is_none())
+        && !load_unresolved_ties(ctx, id)?.needs_revote)
 }
 
 pub(super) fn is_undrawn(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {

@@ -61,7 +61,7 @@ fn are_all_cancelled(revotes: &[Poll]) -> bool {
     revotes.iter().all(|revote| revote.phase() == Phase::Cancelled)
 }
 
-/// Whether a counted poll has a tie for a seat that no draw has resolved, and no re-vote on it.
+/// Whether a counted poll has a tie for a seat that still needs a draw or a re-vote.
 pub(crate) fn awaits_tie_break(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let id = &poll.row.id;
     if poll.election().is_none()
@@ -72,7 +72,9 @@ pub(crate) fn awaits_tie_break(ctx: &mut Context<'_>, poll: &Poll) -> Result<boo
 
     match poll.rules.rules().tie.value {
         TieRule::Lot => is_undrawn(ctx, id),
-        TieRule::Revote => Ok(list_revotes(ctx, id)?.is_empty()),
+        TieRule::Revote => {
+            Ok(are_all_cancelled(&list_revotes(ctx, id)?) && !is_tie_abandoned(ctx, id)?)
+        }
     }
 }
 
