@@ -20,9 +20,12 @@ const PATTERNS: [MaskPattern; 8] = [
     MaskPattern::Meadow,
 ];
 
-/// Returns the masked modules, or `None` if a row does not fit into a [`Line`].
+/// Returns the masked modules. The crate scores a code whose rows do not fit into a [`Line`].
 pub(super) fn apply_best(canvas: &Canvas, width: usize) -> Option<Vec<Color>> {
-    let all_dark = Line::MAX.checked_shr(Line::BITS.checked_sub(u32::try_from(width).ok()?)?)?;
+    let Some(spare_bits) = Line::BITS.checked_sub(u32::try_from(width).ok()?) else {
+        return Some(canvas.apply_best_mask().into_colors());
+    };
+    let all_dark = Line::MAX.checked_shr(spare_bits)?;
     let apply = |pattern| {
         let mut masked = canvas.clone();
         masked.apply_mask(pattern);

@@ -17,7 +17,7 @@ const QUIET_ZONE: usize = 4;
 const PIXELS_PER_MODULE: usize = 8;
 
 /// Encodes a text as a QR code. Returns the width and the modules, or `None` if the text is too
-/// long. Any text of up to 1,125 bytes fits.
+/// long.
 fn encode(text: &str) -> Option<(usize, Vec<Color>)> {
     let bits = bits::encode_auto(text.as_bytes(), EcLevel::M).ok()?;
     let version = bits.version();
@@ -101,11 +101,10 @@ mod tests {
     #[test]
     fn the_code_has_the_mask_that_the_qrcode_crate_chooses() {
         let links = (0..300).map(|number| format!("{}{number}", &TEXT[..number % TEXT.len()]));
-        for text in links.chain(["a".repeat(1125)]) {
+        for text in links.chain([1125, 1126].map(|length| "a".repeat(length))) {
             let code = qrcode::QrCode::with_error_correction_level(&text, EcLevel::M).unwrap();
             assert!(encode(&text) == Some((code.width(), code.to_colors())), "{text}");
         }
-        assert!(encode(&"a".repeat(1126)).is_none());
     }
 
     #[test]

@@ -111,7 +111,8 @@ const shortTitle = (title: string, communityName: string): string =>
             </RouterLink>
           </small>
           <RouterLink v-if="blocker" :to="blocker.to">
-            {{ t(blocker.task.title) }} {{ blocker.task.when && t(blocker.task.when) }}
+            {{ t(blocker.task.title) }}
+            {{ blocker.task.when && t(blocker.task.when) }}
           </RouterLink>
         </template>
         <template v-else-if="next">{{ t(dayNamed(next.day)) }} {{ t(next.words) }}</template>
