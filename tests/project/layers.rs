@@ -96,7 +96,7 @@ const RESTRICTIONS: &[Restriction] = &[
             "crates/server/src/render/picture/memory.rs",
             "crates/server/src/render/picture/mod.rs",
             "crates/server/src/render/picture/tests.rs",
-            "crates/server/src/render/qr.rs",
+            "crates/server/src/render/qr/mod.rs",
         ],
         "pictures are decoded in one place, and only codes are drawn elsewhere",
     ),

@@ -259,7 +259,7 @@ fn only_two_places_have_a_text_that_was_not_checked_against_a_copy() {
 #[test]
 fn staff_are_told_the_rules_that_the_service_cannot_check() {
     for (id, rule) in [
-        ("guangdong-dongguan", "议题要先公示 7 日"),
+        ("guangdong-dongguan", "表决事项要先公示 7 日"),
         ("guangdong-dongguan", "委员、候补委员、候选人及其近亲属不能担任"),
         ("jilin-changchun", "候选人及其近亲属不能担任"),
     ] {
