@@ -30,8 +30,9 @@ const emit = defineEmits<{ changed: [] }>();
 
 const params = { path: { community, poll } };
 const tieBreak = useQuery(async () => {
-  const [{ rules }, polls] = await Promise.all([
+  const [{ rules }, { tasks }, polls] = await Promise.all([
     api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params }),
+    api.GET('/api/v1/communities/{community}/tasks', { params: { path: { community } } }),
     listPolls(community),
   ]);
 
@@ -45,9 +46,11 @@ const tieBreak = useQuery(async () => {
     ),
   );
 
+  // A recount that changes who is tied outdates a re-vote, and the service then asks for a new one.
+  const isUnsettled = tasks.some((task) => task.kind === 'settle_tie' && task.poll === poll);
   return {
     byLot: rules.some(({ key, value }) => key === 'tie' && value === 'lot'),
-    revote: laterDetails.find((details) => details.revote_of === poll),
+    revote: isUnsettled ? undefined : laterDetails.findLast((details) => details.revote_of === poll),
   };
 });
 

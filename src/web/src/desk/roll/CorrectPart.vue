@@ -83,8 +83,8 @@ const describeRemoved = (names: readonly string[]) =>
   );
 const describeMembers = (names: readonly string[]) =>
   bilingual(
-    `${names.join('、')}是委员或候补委员。名册上没有别的房子的，可能按卖房登记离任，并向业主公告。改错了，把名册改回来就行。`,
-    `These owners are committee members or alternates: ${names.join(', ')}. Unless they own another flat, this may end their membership, and owners will be told. To undo a mistake, correct the roll again.`,
+    `${names.join('、')}是委员或候补委员。名册上没有别的房子的，可能按卖房登记离任，并向业主公告。改错了，请在有人递补或补选以前把名册改回来。`,
+    `These owners are committee members or alternates: ${names.join(', ')}. Unless they own another flat, this may end their membership, and owners will be told. To undo a mistake, correct the roll before the seat is filled.`,
   );
 
 /** Returns the names of the current owners at these positions. */

@@ -66,6 +66,7 @@ pub(crate) fn awaits_tie_break(ctx: &mut Context<'_>, poll: &Poll) -> Result<boo
     let id = &poll.row.id;
     if poll.election().is_none()
         || find_seat_tie(counting::certified_result(ctx, id)?.result).is_none()
+        || is_outdated_revote(ctx, poll)?
     {
         return Ok(false);
     }
