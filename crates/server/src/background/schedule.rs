@@ -410,24 +410,30 @@ fn delete_expired_rehearsals(service: &Service) {
 fn run_timer(service: &Service, timer: &Timer) -> bool {
     let poll = &timer.poll_id;
     let action = timer.action.as_str();
-    let outcome = attempt(service, Job::Timer(poll.clone()), |ctx| schedule::run(ctx, timer));
-    let is_done = matches!(outcome, Ok(true));
+    let run = || attempt(service, Job::Timer(poll.clone()), |ctx| schedule::run(ctx, timer));
+    let mut outcome = run();
 
+    // Do not schedule a retry while the clock may be wrong, because the retry could get a due time
+    // as late as 2099.
+    if let Err(Error::Refused(refusal)) = outcome
+        && !matches!(refusal, yepiao_flows::Refusal::ClockDoubted)
+    {
+        let code = problem::refusal_code(refusal);
+        tracing::warn!(%poll, %action, code, "refused at its time");
+        if let Err(error) =
+            transaction::write(service, |ctx| schedule::record_refusal(ctx, timer, refusal, code))
+        {
+            report(service, Subject::Poll(poll, action), "a refusal cannot be noted", &error);
+        }
+
+        // Staff who removed the obstacle before the refusal was recorded found no pause to end.
+        outcome = run();
+    }
+
+    let is_done = matches!(outcome, Ok(true));
     match outcome {
         Ok(true) => tracing::info!(%poll, %action, "done in time"),
-        Ok(false) => {}
-        // Do not schedule a retry while the clock may be wrong, because the retry could get a due
-        // time as late as 2099.
-        Err(Error::Refused(yepiao_flows::Refusal::ClockDoubted)) => {}
-        Err(Error::Refused(refusal)) => {
-            let code = problem::refusal_code(refusal);
-            tracing::warn!(%poll, %action, code, "refused at its time");
-            if let Err(error) = transaction::write(service, |ctx| {
-                schedule::record_refusal(ctx, timer, refusal, code)
-            }) {
-                report(service, Subject::Poll(poll, action), "a refusal cannot be noted", &error);
-            }
-        }
+        Ok(false) | Err(Error::Refused(_)) => {}
         Err(error) => report(service, Subject::Poll(poll, action), "not done in time", &error),
     }
     is_done
