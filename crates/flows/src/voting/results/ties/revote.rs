@@ -26,9 +26,14 @@ fn find_seat_tie(result: SignedResult) -> Option<Tie> {
 }
 
 /// Whether the poll is a re-vote on a tie that a recount or an annulment has since changed or
-/// removed.
+/// removed, or a further round of such a re-vote.
 pub(crate) fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let Some(first_round) = poll.revote_of() else { return Ok(false) };
+    let tied_poll = polls::load_as_system(ctx, first_round)?;
+    if is_outdated_revote(ctx, &tied_poll)? {
+        return Ok(true);
+    }
+
     let Some(tie) = find_seat_tie(counting::certified_result(ctx, first_round)?.result) else {
         return Ok(true);
     };
@@ -100,6 +105,9 @@ pub fn create_revote(
     let election = tied_poll.election().ok_or(Refusal::NothingToElect)?;
     let tie = find_seat_tie(counting::certified_result(ctx, &tied_poll.row.id)?.result)
         .ok_or(Refusal::NoTie)?;
+    if is_outdated_revote(ctx, tied_poll)? {
+        return Err(Refusal::NoTie.into());
+    }
     if tied_poll.rules.rules().tie.value == TieRule::Lot {
         return Err(Refusal::TieByLot.into());
     }
