@@ -50,7 +50,7 @@ const tieBreak = useQuery(async () => {
   const isUnsettled = tasks.some((task) => task.kind === 'settle_tie' && task.poll === poll);
   return {
     byLot: rules.some(({ key, value }) => key === 'tie' && value === 'lot'),
-    revote: isUnsettled ? undefined : laterDetails.findLast((details) => details.revote_of === poll),
+    revote: isUnsettled ? undefined : laterDetails.filter((details) => details.revote_of === poll).pop(),
   };
 });
 
